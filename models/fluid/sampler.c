@@ -5,12 +5,14 @@
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "models/config/config_sites.h"
+#include "models/config/start.h"
 #include "models/fluid/fluid.h"
 #include "models/traffic/schedule.h"
 
 /* Limits of a batch: 1/PARTS of what the slowest queue serves in a `step`, MOST_STEPS times the
- * `step`, and 1/PARTS_OF_RUN of the run. */
-enum { PARTS = 50, MOST_STEPS = 32, PARTS_OF_RUN = 40 };
+ * `step`, and 1/PARTS_OF_RUN of the run. A run that starts in the steady state is short and has no
+ * transient to resolve, so it has fewer parts. */
+enum { PARTS = 50, MOST_STEPS = 32, PARTS_OF_RUN = 40, PARTS_OF_STEADY_RUN = 10 };
 /* After a change, the first step lasts 1/FIRST_PART of a `step`. Later ones last up to GROWTH times
  * as long as the time since the change. */
 enum { FIRST_PART = 64, GROWTH = 3 };
@@ -44,7 +46,8 @@ model_fluid *model_fluid_new(const model_settings *s, uint32_t n_flows)
         return NULL;
     model_fluid *fluid = g_malloc0(sizeof *fluid + n_flows * sizeof *fluid->flows);
     fluid->outlets = model_fluid_outlets_new();
-    fluid->longest_ns = MIN(s->scenario->duration_ns / PARTS_OF_RUN, MODEL_FLUID_LONGEST_NS);
+    int64_t parts = model_start_is_steady(s) ? PARTS_OF_STEADY_RUN : PARTS_OF_RUN;
+    fluid->longest_ns = MIN(s->scenario->duration_ns / parts, MODEL_FLUID_LONGEST_NS);
     fluid->warm_up_ns = s->scenario->warm_up_ns;
     fluid->failures = g_array_new(FALSE, FALSE, sizeof(int64_t));
     for (size_t i = 0; i < s->n_failures; i++) {
