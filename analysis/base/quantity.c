@@ -16,6 +16,7 @@ bool analysis_quantity(const char *text, double *value, const char **unit)
         {"ns", "s", 1e-9}, {"us", "s", 1e-6}, {"ms", "s", 1e-3}, {"s", "s", 1},
         {"min", "s", 60}, {"h", "s", 3600}, {"bit/s", "Mbit/s", 1e-6},
         {"kbit/s", "Mbit/s", 1e-3}, {"Mbit/s", "Mbit/s", 1}, {"Gbit/s", "Mbit/s", 1e3},
+        {"pps", "Mpps", 1e-6}, {"kpps", "Mpps", 1e-3}, {"Mpps", "Mpps", 1}, {"Gpps", "Mpps", 1e3},
         {"B", "B", 1}, {"kB", "B", 1e3}, {"MB", "B", 1e6}, {"GB", "B", 1e9},
         {"KiB", "B", 1024}, {"MiB", "B", 1048576}, {"GiB", "B", 1073741824},
         {"/s", "/s", 1}, {"/min", "/s", 1 / 60.0}, {"/h", "/s", 1 / 3600.0},

@@ -23,6 +23,8 @@ static const sim_key site_keys[] = {
       "buffer size of the backhaul link, in each direction", 0, NO_MAX, .idle = "rate=unlimited"),
     X(each.capacity_bps, "capacity", RATE, "=home-agents.capacity",
       "capacity of each agent at this site", 0, 1e13),
+    X(each.capacity_pps, "capacity-packets", PPS, "=home-agents.capacity-packets",
+      "limit in packets per second of each agent at this site", 0, 1e9),
     X(each.per_packet_ns, "per-packet", TIME, "=home-agents.per-packet",
       "processing time per packet of each agent at this site", 0, 1e10),
     X(each.queue_packets, "agent-queue-limit", PACKETS, "=home-agents.queue-limit",

@@ -8,6 +8,7 @@
 #include <math.h>
 
 #include "models/fluid/arrivals.h"
+#include "models/fluid/speed.h"
 #include "sim/engine/eventset.h"
 
 /* Losses are recorded in slots of 8.4 ms. */
@@ -64,6 +65,16 @@ void model_fluid_queue_clear(queue *q, int64_t now_ns)
     model_fluid_forget_rates(&q->in);
     sim_eventset_free(q->ends);
     *q = (queue){.in = q->in, .draw = q->draw, .at_ns = now_ns, .ends = sim_eventset_new()};
+}
+
+void model_fluid_queue_set_speed(queue *q, double byte_ns, double packet_ns)
+{
+    model_fluid_arrivals *in = &q->in;
+    in->service.byte_ns = byte_ns;
+    in->service.packet_ns = packet_ns;
+    for (uint32_t k = 0; k < in->n_classes; k++)
+        in->classes[k].work_ns = model_fluid_work_ns(&in->service, in->classes[k].bytes);
+    in->described = false;
 }
 
 static double fluid_uniform(queue *q)

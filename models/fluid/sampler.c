@@ -91,9 +91,11 @@ static int64_t slowest_ns(const model_settings *s, int64_t bytes)
     ns = MAX(ns, served_ns(s->home_link->rate_bps, bytes));
     for (uint32_t i = 0; s->sites && i < s->sites->n; i++)
         ns = MAX(ns, served_ns(model_site(s->sites, i)->backhaul.rate_bps, bytes));
-    for (uint32_t i = 0; i < s->n_agents; i++)
-        ns = MAX(ns, served_ns(s->agents[i].own.capacity_bps, bytes) +
-                     s->agents[i].own.per_packet_ns);
+    for (uint32_t i = 0; i < s->n_agents; i++) {
+        const model_home_agent_config *own = &s->agents[i].own;
+        ns = MAX(ns, served_ns(own->capacity_bps, bytes) + own->per_packet_ns);
+        ns = MAX(ns, own->capacity_pps > 0 ? SIM_SECOND_NS / own->capacity_pps : 0);
+    }
     return ns;
 }
 

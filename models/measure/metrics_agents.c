@@ -10,11 +10,18 @@ static const model_metric rows[] = {
      .undefined = "it was never in service"},
     {"offered_load", "offered load", "1", .per_agent = true,
      .help = "offered utilisation of this agent (1 is saturation): load_bps divided by its "
-             "capacity, plus the per-packet processing time",
+             "capacity, plus the per-packet processing time; or its packet rate divided by "
+             "`capacity-packets`, if that is more",
      .undefined = "it was never in service, or its capacity is unlimited"},
     {"capacity_bps", "capacity", "bit/s", .per_agent = true,
-     .help = "forwarding capacity of this agent, excluding packet_cost",
+     .help = "forwarding capacity of this agent, excluding packet_cost; with `capacity-packets`, "
+             "for packets of the scenario's mean size",
      .undefined = "it is unlimited"},
+    {"limit_pps", "packet rate limit", "1/s", .per_agent = true,
+     .help = "`capacity-packets` of this agent", .undefined = "it has no such limit"},
+    {"limit_bps", "bit rate limit", "bit/s", .per_agent = true,
+     .help = "forwarding capacity of this agent if `capacity-packets` did not limit it",
+     .undefined = "it has no `capacity-packets`, or no other limit"},
     {"packet_cost", "cost of a packet", "bytes", .per_agent = true,
      .help = "per-packet processing time, expressed as the bytes that this agent could forward in "
              "that time"},
@@ -51,14 +58,18 @@ static void write_agent(const model_measure *m, uint32_t i)
 {
     const agent_track *a = &m->agents[i];
     int64_t id = m->setup.agents[i].id;
-    double up_s = (double)a->up_ns / 1e9, capacity = (double)m->setup.agents[i].capacity_bps;
-    double bits = 8.0 * (double)a->offered_bytes, work = 8.0 * (double)a->offered_work;
+    const model_server *server = &m->setup.agents[i].server;
+    double up_s = (double)a->up_ns / 1e9, capacity = (double)server->capacity_bps;
+    double bits = 8.0 * (double)a->offered_bytes;
+    double work = 8 * model_server_work(server, (double)a->offered_packets, bits / 8);
     double seconds = (double)a->up_seconds;
     double measured_ns = (double)(sim_now(m->setup.net->engine) - m->setup.warm_up_ns);
     model_metric_put(m, id, "load_bps", model_metric_ratio(bits, up_s));
     model_metric_put(m, id, "offered_load", model_metric_ratio(work, up_s * capacity));
     model_metric_put(m, id, "capacity_bps", capacity > 0 ? capacity : NAN);
-    model_metric_put(m, id, "packet_cost", (double)m->setup.agents[i].packet_cost);
+    model_metric_put(m, id, "limit_pps", server->limit_pps > 0 ? (double)server->limit_pps : NAN);
+    model_metric_put(m, id, "limit_bps", server->limit_bps > 0 ? (double)server->limit_bps : NAN);
+    model_metric_put(m, id, "packet_cost", (double)server->packet_cost);
     model_metric_put(m, id, "peak_queue_packets", MAX(a->peak_packets, a->before_packets));
     model_metric_put(m, id, "peak_queue_bytes", (double)MAX(a->peak_bytes, a->before_bytes));
     model_metric_put(m, id, "queue_mean_packets",

@@ -74,7 +74,7 @@ static void cluster_report(model_cluster *c, uint32_t i)
     cluster_member *m = &c->members[i];
     double reference = member_reference_bytes(c, m), share = 0;
     if (m->bytes > 0 && m->packets > 0 && m->server.capacity_bps > 0) {
-        double work = m->bytes + m->packets * (double)m->server.packet_cost;
+        double work = model_server_work(&m->server, m->packets, m->bytes);
         share = work * 8 / (double)m->server.capacity_bps;
     }
     if (share > 0 && t->queue_signal != MIP6_SIGNAL_RATE) {
@@ -112,8 +112,11 @@ static uint64_t cluster_rate(const model_cluster *c, uint32_t node)
 {
     const cluster_session *s = &c->sessions[node];
     const model_node_rate *rate = &c->rates[s->like];
-    return (uint64_t)((double)rate->bytes +
-                      (double)rate->packets * (double)c->members[s->member].server.packet_cost);
+    const cluster_member *m = &c->members[s->member];
+    if (model_server_work_of_packets(&m->server, m->packets) >
+        model_server_work_of_bits(&m->server, m->packets, m->bytes))
+        return (uint64_t)model_server_work_of_packets(&m->server, (double)rate->packets);
+    return (uint64_t)((double)rate->bytes + (double)rate->packets * (double)m->server.packet_cost);
 }
 
 static bool cluster_is_far(const model_cluster *c, uint32_t member, uint32_t cell)

@@ -18,6 +18,7 @@ typedef enum sim_key_kind {
     SIM_KEY_RATE,       /* 10 Mbit/s, 64 kbit/s, unlimited  int64_t, bit/s; 0: unlimited */
     SIM_KEY_BYTES,      /* 64 KiB, 1500 B, unlimited        int64_t; 0: unlimited */
     SIM_KEY_PACKETS,    /* 100 packets, unlimited           int64_t; 0: unlimited */
+    SIM_KEY_PPS,        /* 40 Mpps, unlimited               int64_t, packets/s; 0: unlimited */
     SIM_KEY_PER_S,      /* 10 /s                            int64_t, per second * 1e6 */
     SIM_KEY_SHARE,      /* 20 %                             int64_t, millionths */
     SIM_KEY_LENGTH,     /* 500 m, 2 km                      int64_t, mm */

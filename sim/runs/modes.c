@@ -45,14 +45,15 @@ static char *scaled_value(const sim_key *key, const char *data, int64_t scale)
                          is_buffer_key(key->name);
     const bool is_work = key->kind == SIM_KEY_TIME && strcmp(key->name, "per-packet") == 0;
     int64_t value = 0;
-    if (is_size || is_work || key->kind == SIM_KEY_RATE)
+    if (is_size || is_work || key->kind == SIM_KEY_RATE || key->kind == SIM_KEY_PPS)
         memcpy(&value, data + key->offset, sizeof value);
     if (value <= 0)         /* unlimited, or not set */
         return NULL;
     if (is_work)
         return g_strdup_printf("%" G_GINT64_FORMAT " ns", MIN(value * scale, (int64_t)key->max));
     if (!is_size)
-        return g_strdup_printf("%" G_GINT64_FORMAT " bit/s", MAX(value / scale, 1));
+        return g_strdup_printf("%" G_GINT64_FORMAT " %s", MAX(value / scale, 1),
+                               key->kind == SIM_KEY_PPS ? "pps" : "bit/s");
     const bool in_bytes = key->kind == SIM_KEY_BYTES;
     const int64_t least = MIN(value, in_bytes ? LEAST_BYTES : LEAST_PACKETS);
     return g_strdup_printf("%" G_GINT64_FORMAT " %s", MAX(value / scale, least),

@@ -13,6 +13,7 @@ typedef struct spelling {
 /* The case of `b` matters, since `B` stands for bytes. */
 #define PER_SECOND "(?i:ps| ?/ ?s(ec(ond)?)?)"
 #define BITS "(b" PER_SECOND "|(?i:bits?)" PER_SECOND "?)"
+#define PACKET_RATE "(?i:p|pkts?|packets?)(" PER_SECOND "| per second)"
 
 static const spelling usual_forms[] = {
     {SIM_KEY_RATE, BITS, "bit/s"}, {SIM_KEY_RATE, "[kK]" BITS, "kbit/s"},
@@ -25,6 +26,9 @@ static const spelling usual_forms[] = {
     {SIM_KEY_TIME, "(?i)days?", "d"},
     {SIM_KEY_BYTES, "(?i)(byte|octet)s?", "B"},
     {SIM_KEY_PACKETS, "(?i)p|pkts?|packets?", "packets"},
+    {SIM_KEY_PPS, PACKET_RATE, "pps"}, {SIM_KEY_PPS, "[kK] ?" PACKET_RATE, "kpps"},
+    {SIM_KEY_PPS, "([mM]|million) ?" PACKET_RATE, "Mpps"},
+    {SIM_KEY_PPS, "[gG] ?" PACKET_RATE, "Gpps"},
     {SIM_KEY_PER_S, "Hz|(/ ?|per )s(ec(ond)?)?", "/s"},
     {SIM_KEY_PER_S, "(/ ?|per )min(ute)?", "/min"}, {SIM_KEY_PER_S, "(/ ?|per )h(r|our)?", "/h"},
     {SIM_KEY_SHARE, "(?i)per ?cent", "%"},

@@ -152,6 +152,9 @@ Test(scenario_value, what_is_no_quantity_is_refused)
     bad(SIM_KEY_TIME, "3000000 h", "too large");
     bad(SIM_KEY_TIME, "unlimited", "not understood");
     bad(SIM_KEY_RATE, "10 Mpps", "unknown unit `Mpps`");
+    cr_assert_eq(good(SIM_KEY_PPS, "14.88 Mpps"), 14880000);
+    cr_assert_eq(good(SIM_KEY_PPS, "500 Kpps"), 500000);
+    cr_assert_eq(good(SIM_KEY_PPS, "800 packets/s"), 800);
     bad(SIM_KEY_RATE, "0 bit/s", "write `unlimited`");
     bad(SIM_KEY_PACKETS, "1.5 packets", "finer than 1 packet");
     bad(SIM_KEY_SHARE, "0.2", "lacks a unit");

@@ -41,8 +41,8 @@ char *sim_plan_kind(const model_settings *s, uint32_t agent)
     const char *site = sim_plan_site_of(s, agent);
     bool standby = s->system->kind == MODEL_SYSTEM_ACTIVE_STANDBY;
     const int64_t settings[] = {
-        own->capacity_bps, own->per_packet_ns, own->queue_packets, own->queue_bytes,
-        own->preference, own->legacy, own->max_bindings, own->join_ns,
+        own->capacity_bps, own->capacity_pps, own->per_packet_ns, own->queue_packets,
+        own->queue_bytes, own->preference, own->legacy, own->max_bindings, own->join_ns,
         model_settings_has_links(s) ? model_settings_entry_share(s, agent) : 0,
         standby ? model_system_priority(s, agent, 0) : 0};
     GString *kind = g_string_new(site);

@@ -1,0 +1,154 @@
+/* See server.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "models/config/server.h"
+
+#include <math.h>
+
+#include "mip6_esp.h"
+#include "models/config/config_ipsec.h"
+#include "models/config/config_nodes.h"
+#include "models/config/config_sites.h"
+
+/* ---- packets in an agent's queue ------------------------------------------------------------- */
+
+static bool data_in_esp(const model_settings *s)
+{
+    return s->ipsec->on && s->ipsec->payload;
+}
+
+uint32_t model_settings_tunnel_bytes(const model_settings *s)
+{
+    const model_ipsec_config *c = s->ipsec;
+    int64_t esp = data_in_esp(s) ? MIP6_ESP_HEADER + c->iv + c->block / 2 + c->icv : 0;
+    return (uint32_t)(s->home_agents->tunnel_bytes + esp);
+}
+
+/* The mean size of a datagram of this section. *packets: the number of its fragments. */
+static double queued_datagram_bytes(const model_settings *s, const model_traffic_settings *t,
+                                    double *packets)
+{
+    /* Packets to a node have the outer header, packets from a node do not. */
+    static const double outer[] = {[MODEL_DIRECTION_DOWN] = 1, [MODEL_DIRECTION_UP] = 0,
+                                   [MODEL_DIRECTION_BOTH] = 0.5};
+    int64_t bytes;
+    *packets = (double)model_settings_fragments(s, t->packet_bytes, &bytes);
+    return (double)bytes + *packets * model_settings_tunnel_bytes(s) * outer[t->direction];
+}
+
+/* An estimate that needs no movement trace. */
+static double senders_by_keys(const model_settings *s, const model_traffic_settings *t)
+{
+    const model_node_class *cls =
+        *t->class_name ? model_settings_class_named(s, t->class_name) : NULL;
+    double in_classes =
+        (double)(model_nodes_count(s->config) - model_nodes_without_class(s->config));
+    double all = cls ? cls->n : model_nodes_present(s->config) + in_classes;
+    return all * model_sites_share(s, t) * (double)t->nodes_ppm / 1e6;
+}
+
+double model_settings_mean_packet_bytes(const model_settings *s)
+{
+    static const double without_traffic = 1000;
+    bool is_needed = false;
+    for (uint32_t a = 0; a < s->n_agents; a++)
+        is_needed = is_needed || s->agents[a].own.capacity_pps > 0;
+    if (!is_needed)
+        return 0;
+    const sim_section *section;
+    double packets = 0, bytes = 0;
+    for (size_t i = 0; (section = model_settings_traffic(s, i)); i++) {
+        const model_traffic_settings *t = section->base;
+        double datagrams = (double)model_settings_traffic_bps(s, section, senders_by_keys(s, t)) /
+                           (8 * (double)t->packet_bytes);
+        double fragments;
+        bytes += datagrams * queued_datagram_bytes(s, t, &fragments);
+        packets += datagrams * fragments;
+    }
+    return packets > 0 ? bytes / packets : without_traffic;
+}
+
+/* ---- servers --------------------------------------------------------------------------------- */
+
+/* Without the time to send the packet. */
+static double processing_ns(const model_settings *s, const model_home_agent_config *agent,
+                            double bytes)
+{
+    double own = (double)agent->per_packet_ns;
+    return data_in_esp(s)
+        ? own + (double)s->ipsec->per_packet_ns + (double)s->ipsec->per_byte_ns * bytes : own;
+}
+
+model_server model_settings_server(const model_settings *s, const model_home_agent_config *agent)
+{
+    /* An agent with only a processing time gets a capacity so high that it hardly matters. */
+    static const double bytes_of_unlimited = 1e6, most_bps = 1e3 * UINT32_MAX;
+    double packet_ns = processing_ns(s, agent, 0), byte_ns = processing_ns(s, agent, 1) - packet_ns;
+    double bps = (double)agent->capacity_bps;
+    model_server server = {.limit_pps = agent->capacity_pps};
+    if (byte_ns > 0)
+        bps = 8e9 / (byte_ns + (bps > 0 ? 8e9 / bps : 0));
+    if (server.limit_pps > 0) {
+        /* The time that limit_pps leaves for the bits of a packet. */
+        double spare_ns = 1e9 / (double)server.limit_pps - packet_ns;
+        server.limit_bps = (int64_t)bps;
+        if (spare_ns > 0)
+            bps = fmin(bps > 0 ? bps : most_bps, round(s->mean_packet_bytes * 8e9 / spare_ns));
+    }
+    if (bps <= 0 && packet_ns > 0)
+        bps = MIN(bytes_of_unlimited * 8e9 / packet_ns, most_bps);
+    server.capacity_bps = (int64_t)bps;
+    server.packet_cost = (uint64_t)(packet_ns * bps / 8e9 + 0.5);
+    return server;
+}
+
+double model_server_work_of_bits(const model_server *server, double packets, double bytes)
+{
+    if (server->limit_pps > 0)
+        bytes *= server->limit_bps > 0 ? (double)server->capacity_bps / (double)server->limit_bps
+                                       : 0;
+    return bytes + packets * (double)server->packet_cost;
+}
+
+double model_server_work_of_packets(const model_server *server, double packets)
+{
+    return server->limit_pps > 0
+        ? packets * (double)server->capacity_bps / 8 / (double)server->limit_pps : 0;
+}
+
+double model_server_work(const model_server *server, double packets, double bytes)
+{
+    return fmax(model_server_work_of_bits(server, packets, bytes),
+                model_server_work_of_packets(server, packets));
+}
+
+bool model_settings_is_limited_by_packets(const model_settings *s, double packets, double bytes)
+{
+    double majority = 0;
+    for (uint32_t a = 0; a < s->n_agents; a++) {
+        const model_server server = model_settings_server(s, &s->agents[a].own);
+        bool by_packets = model_server_work_of_packets(&server, packets) >
+                          model_server_work_of_bits(&server, packets, bytes);
+        majority += (double)(by_packets ? server.capacity_bps : -server.capacity_bps);
+    }
+    return majority > 0;
+}
+
+model_datagram_time model_settings_datagram_time(const model_settings *s,
+                                                 const model_home_agent_config *agent,
+                                                 const model_traffic_settings *t)
+{
+    double packets, size = queued_datagram_bytes(s, t, &packets);
+    model_datagram_time time = {.by_bits = packets * processing_ns(s, agent, size / packets) / 1e9};
+    if (agent->capacity_bps > 0)
+        time.by_bits += 8 * size / (double)agent->capacity_bps;
+    if (agent->capacity_pps > 0)
+        time.by_packets = packets / (double)agent->capacity_pps;
+    return time;
+}
+
+double model_settings_served(const model_settings *s, const model_home_agent_config *agent,
+                             const model_traffic_settings *t)
+{
+    const model_datagram_time time = model_settings_datagram_time(s, agent, t);
+    return 1 / fmax(time.by_bits, time.by_packets);
+}
