@@ -2,6 +2,7 @@
  * analysis/compare/compare_losses.c recognises these notes by their beginnings.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include "models/config/start.h"
 #include "models/world_parts.h"
 
 /* Counts of the time after the warm-up. */
@@ -91,4 +92,7 @@ void model_hazards_notes(const model_hazards *z, void (*line)(void *user, const 
         line(user, "the policy takes capacities above 4,295 Gbit/s for 4,295 Gbit/s, so its "
                    "results are wrong: divide all capacities and rates by ten");
     rounding_note(z->world, line, user);
+    const char *start = model_start_note(z->world->run.settings);
+    if (start)
+        line(user, start);
 }
