@@ -199,7 +199,7 @@ void model_fluid_mark(arrivals *a, uint32_t class_index, sim_packet *packet)
     model_fluid_outlets *outlets = a->service.outlets;
     class *c = &a->classes[class_index];
     /* A queue that is mostly empty hardly smooths traffic, and exponential service does not. */
-    if (!outlets || a->load < 0.25 || a->service.exponential ||
+    if (!outlets || a->load < 0.1 || a->service.exponential ||
         (c->inlet > 0 && a->inlets[c->inlet - 1].prevails))
         return;
     for (uint32_t i = 1; c->outlet == 0 && i <= outlets->used; i++)
@@ -274,9 +274,13 @@ static double relative_loss(const arrivals *a, const class *c, double share)
         return behind;
     /* Since the last packet from the same server, at least this packet's service time there has
      * passed. After a departure in that time, only other traffic can have filled the buffer. */
+    const inlet *in = &a->inlets[c->inlet - 1];
     double near = still_serving(a, c->upstream_ns);
-    double others = sqrt(MAX(1e-4, 1 - a->inlets[c->inlet - 1].packets / a->packets));
-    double smoothed = near * behind + (1 - near) * others * poisson;
+    double others = sqrt(MAX(1e-4, 1 - in->packets / a->packets));
+    /* That server may also have been idle before this packet, or have served one for elsewhere. */
+    double adjacent = c->fragment > 0 ? 1 : MIN(1, in->upstream_load);
+    double smoothed = near * (poisson + adjacent * (behind - poisson)) +
+                      (1 - near) * others * poisson;
     /* A fragment nearly keeps its place in the datagram, and the datagram its randomness. */
     double kept = c->fragment > 0 || c->bytes == a->most_bytes ? a->fragmented / 2 : 0;
     return smoothed + ((c->fragment > 0 ? behind : poisson) - smoothed) * kept;

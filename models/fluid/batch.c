@@ -47,14 +47,26 @@ bool model_fluid_thin(model_net *net, model_account *sender, sim_packet *packet,
     return false;
 }
 
-void model_fluid_held_back(sim_packet *packet, int64_t waited_ns)
+void model_fluid_held_back(sim_packet *packet, const model_fluid_hold *hold)
 {
     sim_followers *f = &packet->followers;
-    uint32_t waited_us = (uint32_t)MIN(waited_ns / 1000, UINT32_MAX / 2), span_us = f->span_us;
-    uint32_t left_us = span_us - MIN(waited_us, span_us);
-    uint64_t left = span_us > 0 ? (uint64_t)f->n * left_us / span_us : 0;
-    f->n = left & SIM_MOST_PACKETS;
-    f->span_us = left_us & SIM_LONGEST_SPAN_US;
-    if (2 * waited_us > packet->past_us)
-        packet->past_us = 0;        /* most of the batch has waited, too, and comes at once */
+    const double waited_us = (double)(hold->until_ns - packet->queued_ns) / 1000;
+    const double past_us = packet->past_us, span_us = f->span_us;
+    /* If most of the batch has waited, too, it comes at once. */
+    const bool is_burst = 2 * waited_us > past_us;
+    if (is_burst)
+        packet->past_us = 0;
+    if (waited_us + 1 >= span_us) {
+        f->n = 0;
+        f->span_us = 0;
+        return;
+    }
+    /* A burst has the packets of half a step on either side of its sample. Others that have waited
+     * join the followers, so that queues get all the work. */
+    const double earlier_us = fmin(past_us / 2, (double)(packet->queued_ns - hold->from_ns) / 1000);
+    const double joining_us = waited_us + (is_burst ? -span_us / 2 : earlier_us);
+    const double per_us = f->n / span_us, left_us = span_us - waited_us;
+    const double n = per_us * left_us + fmin(per_us * joining_us, (double)hold->most_packets);
+    f->n = (uint32_t)CLAMP(n + 0.5, 0, SIM_MOST_PACKETS) & SIM_MOST_PACKETS;
+    f->span_us = (uint32_t)left_us & SIM_LONGEST_SPAN_US;
 }

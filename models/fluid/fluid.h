@@ -80,8 +80,15 @@ uint64_t model_fluid_packets_until(const model_fluid_flow *flow, model_source *s
  * `sender`, which has booked the batch as sent. Returns true, and books nothing, if all are
  * lost. */
 bool model_fluid_thin(model_net *net, model_account *sender, sim_packet *packet, int64_t loss_ppm);
-/* The sample has been held back for so long, while its followers went on. */
-void model_fluid_held_back(sim_packet *packet, int64_t waited_ns);
+
+/* A time in which all packets of some flows are held back, up to a limit. */
+typedef struct model_fluid_hold {
+    int64_t from_ns, until_ns;
+    int64_t most_packets;
+} model_fluid_hold;
+
+/* The sample has been held back since its queued_ns, and is released now. */
+void model_fluid_held_back(sim_packet *packet, const model_fluid_hold *hold);
 
 /* ---- queues (queue.c) ------------------------------------------------------------------------ */
 

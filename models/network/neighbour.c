@@ -18,6 +18,7 @@
 
 #include "models/base/object_pool.h"
 #include "models/base/table.h"
+#include "models/fluid/fluid.h"
 #include "sim/engine/eventset.h"
 
 typedef enum state { INCOMPLETE = 1, REACHABLE, STALE, DELAY, PROBE } state;
@@ -33,6 +34,8 @@ typedef struct wait {
     due due;                /* when to send the next solicitation */
     uint32_t queued;        /* packets, of which each may stand for many */
     uint8_t sent;           /* solicitations in this state */
+    bool is_resumed;        /* INCOMPLETE: begun by a packet that is not simulated */
+    int64_t resumes_ns;     /* when such a packet comes after this wait has failed; 0: none does */
     struct wait *next, *previous;   /* in the list of timers */
     sim_packet *head, *tail;        /* INCOMPLETE: packets that wait for the address */
 } wait;
@@ -68,8 +71,9 @@ struct model_neighbour_cache {
      * that leaves DELAY early stays in the queue until it is the first. */
     GPtrArray *delays;
     guint first_delay, end_delay;   /* numbers in this queue: of its first entry, after its last */
-    /* Entries that are in DELAY because of announced packets, by the time of their first probe: the
-     * first one, and all others. `later` is NULL if packets announce no others. */
+    /* Solicitations that packets which are not simulated will cause, by time: the first one, and
+     * all others. Each is the first probe of an entry in DELAY, or begins to resolve an address
+     * that has no entry. `later` is NULL if packets have no followers. */
     due announced;
     sim_eventset *later;
 };
@@ -284,21 +288,37 @@ static due take_announced(model_neighbour_cache *cache)
     return first;
 }
 
-/* `packet` may have followers, which are not simulated (fluid.h). If one of them would find
- * the entry STALE, set the entry to DELAY now. Probes start when that packet would have caused
- * them. */
-static void note_followers(model_neighbour_cache *cache, entry *e, const sim_packet *packet,
-                           int64_t now_ns)
+/* When the first follower after at_ns comes, of a packet that comes at now_ns; 0 if none does. */
+static int64_t follower_after(const sim_packet *packet, int64_t now_ns, int64_t at_ns)
 {
     const sim_followers *f = &packet->followers;
     int64_t span_ns = f->span_us * INT64_C(1000);
-    if (f->n <= 1 || e->state != REACHABLE || now_ns + span_ns < e->until_ns)
-        return;
+    if (f->n <= 1 || now_ns + span_ns < at_ns)
+        return 0;
     int64_t gap_ns = MAX(1, span_ns / f->n);
-    if (f->evenly)
-        gap_ns -= (e->until_ns - now_ns) % gap_ns;
+    return at_ns + gap_ns - (f->evenly ? MAX(at_ns - now_ns, 0) % gap_ns : 0);
+}
+
+/* `packet` may have followers, which are not simulated (fluid.h). If one of them would find the
+ * entry STALE, set the entry to DELAY now. Probes start when that packet would have caused them.
+ * If one would find the entry deleted, note when it begins to resolve the address again. */
+static void note_followers(model_neighbour_cache *cache, entry *e, const sim_packet *packet,
+                           int64_t now_ns)
+{
+    const model_neighbour_config *c = cache->config;
+    if (e->state == INCOMPLETE || e->state == PROBE) {
+        wait *w = e->wait;
+        int64_t fails_ns = due_time_of(&w->due) + (c->probes - w->sent) * c->retrans_ns;
+        int64_t at_ns = follower_after(packet, now_ns, fails_ns);
+        if (at_ns > 0 && (w->resumes_ns == 0 || at_ns < w->resumes_ns))
+            w->resumes_ns = at_ns;
+        return;
+    }
+    int64_t stale_ns = e->state == REACHABLE ? follower_after(packet, now_ns, e->until_ns) : 0;
+    if (stale_ns == 0)
+        return;
     e->state = DELAY;
-    e->until_ns += gap_ns + cache->config->delay_first_ns;
+    e->until_ns = stale_ns + c->delay_first_ns;
     add_announced(cache, due_at(e, e->until_ns));
 }
 
@@ -372,6 +392,8 @@ static uint64_t neighbour_excess(const model_neighbour_cache *cache, const entry
         came += neighbour_came(p, now_ns);
         all += p->count;
     }
+    if (e->wait->is_resumed)    /* no waiting sample has announced the first packets */
+        came = all;
     if (came <= most)
         return 0;
     /* `all` includes packets from before the first solicitation. If that was not answered, they
@@ -385,13 +407,20 @@ static sim_packet *take_with_room(const model_neighbour_cache *cache, sim_packet
                                   uint64_t *excess)
 {
     sim_packet *packet;
-    while ((packet = neighbour_take(waited)) != NULL && *excess >= packet->count) {
-        *excess -= packet->count;
+    while ((packet = neighbour_take(waited)) != NULL && *excess > 0) {
+        /* The batches of a sample's fragments are equally old, so they share the loss. */
+        uint64_t batches = 1;
+        for (const sim_packet *p = *waited; p && p->followers.fragment > 0; p = p->next)
+            batches++;
+        uint32_t lost = (uint32_t)MIN(*excess / batches, packet->count);
+        *excess -= lost;
+        if (lost < packet->count) {
+            if (lost > 0)
+                cache->ops->shed(cache->self, packet, lost);
+            break;
+        }
         cache->ops->failed(cache->self, packet, MODEL_CAUSE_RESOLVING);
     }
-    if (packet && *excess > 0)
-        cache->ops->shed(cache->self, packet, (uint32_t)*excess);
-    *excess = 0;
     return packet;
 }
 
@@ -399,6 +428,8 @@ static sim_packet *take_with_room(const model_neighbour_cache *cache, sim_packet
 static void delete(model_neighbour_cache *cache, entry *e, int64_t now_ns)
 {
     uint64_t excess = neighbour_excess(cache, e, now_ns);
+    if (e->wait->resumes_ns > 0)
+        add_announced(cache, due_at(e, e->wait->resumes_ns));
     sim_packet *waited = end_wait(cache, e), *packet;
     model_table_remove(&cache->entries, e);
     while ((packet = take_with_room(cache, &waited, &excess)) != NULL)
@@ -435,8 +466,12 @@ static void set_known(model_neighbour_cache *cache, entry *e, state s, int64_t n
         skip_delays(cache);
     if (waited && s == STALE)
         set_delay(cache, e, now_ns);
-    while ((packet = take_with_room(cache, &waited, &excess)) != NULL)
+    const model_fluid_hold hold = {.from_ns = waited ? waited->queued_ns : 0, .until_ns = now_ns,
+                                   .most_packets = cache->config->queue_packets};
+    while ((packet = take_with_room(cache, &waited, &excess)) != NULL) {
+        model_fluid_held_back(packet, &hold);
         cache->ops->resolved(cache->self, packet, &lladdr, now_ns++);
+    }
 }
 
 static void neighbour_solicit(model_neighbour_cache *cache, const entry *e)
@@ -457,16 +492,18 @@ bool model_neighbour_lookup(model_neighbour_cache *cache, const mip6_addr *targe
         e = neighbour_create(cache, target);
         neighbour_enqueue(cache, begin_wait(cache, e, INCOMPLETE, now_ns), packet, now_ns);
         neighbour_solicit(cache, e);
-        return false;
-    }
-    if (e->state == INCOMPLETE) {
-        neighbour_enqueue(cache, e->wait, packet, now_ns);
+        if (cache->later)
+            note_followers(cache, e, packet, now_ns);
         return false;
     }
     if (e->state == STALE)
         set_delay(cache, e, now_ns);
     if (cache->later)
         note_followers(cache, e, packet, now_ns);
+    if (e->state == INCOMPLETE) {
+        neighbour_enqueue(cache, e->wait, packet, now_ns);
+        return false;
+    }
     *lladdr = e->lladdr;
     return true;
 }
@@ -550,6 +587,15 @@ static void start_probing(model_neighbour_cache *cache, entry *e, int64_t now_ns
     neighbour_solicit(cache, e);
 }
 
+/* A packet that is not simulated finds no entry. */
+static void resume_resolving(model_neighbour_cache *cache, const due *d, int64_t now_ns)
+{
+    const mip6_addr target = neighbour_address_of(cache, prefix_at(d), d->iid);
+    entry *e = neighbour_create(cache, &target);
+    begin_wait(cache, e, INCOMPLETE, now_ns)->is_resumed = true;
+    neighbour_solicit(cache, e);
+}
+
 void model_neighbour_expire(model_neighbour_cache *cache, int64_t now_ns)
 {
     while (cache->announced.when && due_time_of(&cache->announced) <= now_ns) {
@@ -557,6 +603,8 @@ void model_neighbour_expire(model_neighbour_cache *cache, int64_t now_ns)
         entry *e = delayed(cache, &d);
         if (e)
             start_probing(cache, e, now_ns);
+        else if (!entry_due(cache, &d))
+            resume_resolving(cache, &d, now_ns);
     }
     while (model_neighbour_next_expiry(cache) <= now_ns) {
         const due *d = first_delay(cache);
