@@ -367,12 +367,22 @@ static double describe_work(arrivals *a)
     return a->load > 0 ? work_squared / (packets * a->packet_ns) : 0;
 }
 
+/* Below full load, a buffer fills mostly while long service times prevail. Their distribution is
+ * then exponentially tilted by the decay rate of the workload's tail. */
+static double crowding_ns(const arrivals *a, double moment_ns, double grain_ns)
+{
+    const double square_ns = moment_ns * (a->service.exponential ? 2 : 1);
+    const double variance = (square_ns - a->packet_ns) * a->packet_ns;
+    const double decay = 2 * MAX(0, 1 - a->load) / (MAX(a->load, 0.5) * grain_ns);
+    return a->datagram_ns > a->packet_ns ? 0 : MAX(0, decay * variance / 2);
+}
+
 void model_fluid_describe(arrivals *a)
 {
     if (a->described)
         return;
     a->described = true;
-    a->smoothed = a->fragmented = 0;
+    a->smoothed = a->fragmented = a->crowding_ns = 0;
     a->is_fed_fully = a->is_selective = false;
     const double moment_ns = describe_work(a);
     if (a->load <= 0)
@@ -387,6 +397,8 @@ void model_fluid_describe(arrivals *a)
         describe_accepted(a);
     double even = MIN(1, (double)a->even * PER_NS / a->packets);
     double grain_ns = moment_ns * tail_power(a) * (1 - a->smoothed);
+    if (a->service.limit_packets > 0)
+        a->crowding_ns = crowding_ns(a, moment_ns, moment_ns * tail_power(a));
     a->random_ns = grain_ns * (1 - even);
     a->even_ns = a->gap_ns = a->alone = 0;
     if (a->even_squares <= 0)

@@ -53,6 +53,7 @@ typedef struct model_fluid_arrivals {
     double datagram_ns;         /* service time of all fragments of a datagram */
     double large_bytes;         /* size, weighted with the sizes */
     double accepted_ns;         /* service time of the packets that find room */
+    double crowding_ns;         /* by which packets in a full buffer take longer than the mean */
     double clump_ns;            /* distance from the upper barrier within which the buffer fills */
     /* Variance of the arriving work over its mean, of flows with random and with equal gaps. */
     double random_ns, even_ns;

@@ -105,7 +105,8 @@ static double upper_barrier_ns(const queue *q)
 {
     const model_fluid_arrivals *in = &q->in;
     const model_fluid_service *v = &in->service;
-    double top = v->limit_packets > 0 ? (double)v->limit_packets * q->held_ns : INFINITY;
+    double place_ns = q->held_ns + in->crowding_ns;
+    double top = v->limit_packets > 0 ? (double)v->limit_packets * place_ns : INFINITY;
     if (model_fluid_is_limited_in_bytes(in))
         top = MAX(1, floor((double)v->limit_bytes / in->packet_bytes)) * in->packet_ns;
     top += v->exponential ? in->packet_ns : -in->datagram_ns / 6;
@@ -306,6 +307,8 @@ model_amount model_fluid_queue_length(const queue *q)
         return (model_amount){0};
     double each_ns = model_fluid_is_limited_in_bytes(in) ? in->packet_ns : q->held_ns;
     double places = ceil((wait + q->short_ns) / each_ns);
+    if (in->service.limit_packets > 0)
+        places = MIN(places, (double)in->service.limit_packets);
     return (model_amount){(uint32_t)CLAMP(places, 1, UINT32_MAX),
                           (uint64_t)(ceil(wait / in->packet_ns) * in->packet_bytes)};
 }
