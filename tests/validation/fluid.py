@@ -5,7 +5,8 @@ Usage: fluid.py PROGRAM DIRECTORY
 
 A result is outside if the whole 95 % confidence interval of its difference, over paired
 replications, exceeds the tolerance. Exits with 1 if more than one scenario in ten has such a
-result. Scenarios and results stay in DIRECTORY.
+result, or if the modes rank two policies significantly in opposite order; every second scenario is
+also run with another policy for this. Scenarios and results stay in DIRECTORY.
 
 Environment: SEED draws other scenarios, DRAWS sets their number, and RATES multiplies their rates
 and buffers. CHECK='1 s' also runs `compare --check-fluid` with this --check-time, and counts its
@@ -27,6 +28,7 @@ import subprocess
 import sys
 
 REPLICATIONS = 10
+STEPS = ('0 s', '1 s')      # packet-level, fluid
 RATES = int(os.environ.get('RATES', '1'))
 # Quantiles of Student's t for 95 % confidence intervals, by number of pairs.
 T = {3: 4.303, 4: 3.182, 5: 2.776, 6: 2.571, 7: 2.447, 8: 2.365, 9: 2.306, 10: 2.262}
@@ -99,11 +101,17 @@ def call(command: list[str], most: int = 0) -> str:
     return done.stdout
 
 
-def run(program: str, file: pathlib.Path, step: str) -> Values:
-    out = file.with_suffix('.packets.db' if step == '0 s' else '.fluid.db')
+def policies_of(file: pathlib.Path) -> tuple[str, str]:
+    """The scenario's own policy, and one to compare it with."""
+    policy = re.findall(r'^name = (.*)', file.read_text(), re.M)[0]
+    return policy, 'fair' if policy == 'static-dhaad' else 'static-dhaad'
+
+
+def run(program: str, file: pathlib.Path, step: str, policy: str) -> Values:
+    out = file.with_suffix(f'.{policy}.{"packets" if step == "0 s" else "fluid"}.db')
     out.unlink(missing_ok=True)
     sections = re.findall(r'^\[(traffic.*)\]', file.read_text(), re.M)
-    call([program, 'run', str(file), '-r', str(REPLICATIONS), '-o', str(out)]
+    call([program, 'run', str(file), '-p', policy, '-r', str(REPLICATIONS), '-o', str(out)]
          + [f'--set={name}.step={step}' for name in sections])
     values: Values = collections.defaultdict(dict)
     with contextlib.closing(sqlite3.connect(out)) as db:
@@ -137,10 +145,30 @@ def judge(file: pathlib.Path, packets: Values, fluid: Values,
     return any_outside
 
 
+def ranking(first: dict[int, float], second: dict[int, float]) -> int:
+    """The sign of the paired difference if it is significant, otherwise 0."""
+    differences = [x - second[i] for i, x in first.items() if i in second]
+    if len(differences) < 3:
+        return 0
+    mean = statistics.mean(differences)
+    half = T[len(differences)] * statistics.stdev(differences) / math.sqrt(len(differences))
+    return (mean > half) - (mean < -half)
+
+
+def judge_rankings(file: pathlib.Path, own: list[Values], other: list[Values],
+                   rankings: collections.Counter[str]) -> None:
+    """Counts how fluid mode ranks two policies wherever packet-level runs rank them."""
+    for name in TOLERANCES:
+        packets, fluid = (ranking(a[name], b[name]) for a, b in zip(own, other))
+        if packets:
+            rankings['kept' if fluid == packets else 'reversed' if fluid else 'tied'] += 1
+        if packets * fluid < 0:
+            print(f'{file.name}: the ranking by {name} is reversed', flush=True)
+
+
 def check_alarms(program: str, file: pathlib.Path, time: str) -> bool:
     """Does `compare --check-fluid` find a fault with the scenario's policy?"""
-    policy = re.findall(r'^name = (.*)', file.read_text(), re.M)[0]
-    other = 'fair' if policy == 'static-dhaad' else 'static-dhaad'
+    policy, other = policies_of(file)
     out = file.with_suffix('.compare.db')
     out.unlink(missing_ok=True)
     check = json.loads(call(
@@ -160,12 +188,17 @@ def main() -> int:
     seed, draws = os.environ.get('SEED', '1'), int(os.environ.get('DRAWS', '40'))
     counts: collections.Counter[tuple[str, str]] = collections.Counter()
     checks: collections.Counter[tuple[bool, bool]] = collections.Counter()
+    rankings: collections.Counter[str] = collections.Counter()
     n_outside = 0
     for draw in range(draws):
         file = folder.resolve() / f'fluid-{draw}.ini'
         file.write_text(draw_scenario(f'{seed}/{draw}'))
-        outside = judge(file, run(program, file, '0 s'), run(program, file, '1 s'), counts)
+        policy, other = policies_of(file)
+        own = [run(program, file, step, policy) for step in STEPS]
+        outside = judge(file, own[0], own[1], counts)
         n_outside += outside
+        if draw % 2 == 0:
+            judge_rankings(file, own, [run(program, file, step, other) for step in STEPS], rankings)
         if 'CHECK' in os.environ:
             checks[outside, check_alarms(program, file, os.environ['CHECK'])] += 1
     print(f'{"metric":30}{"scenarios":>10}{"outside":>10}{"doubtful":>10}')
@@ -173,10 +206,11 @@ def main() -> int:
         print(f'{name:30}' + ''.join(f'{counts[name, word]:10}'
                                      for word in ('measured', 'outside', 'doubtful')))
     print(f'fluid mode: {n_outside} of {draws} scenarios are outside')
+    print('rankings: ' + ', '.join(f'{rankings[w]} {w}' for w in ('kept', 'tied', 'reversed')))
     if checks:
         print(f'the check: {checks[True, False]} misses of {n_outside}, '
               f'{checks[False, True]} false alarms of {draws - n_outside}')
-    return int(n_outside * 10 > draws)
+    return int(n_outside * 10 > draws or rankings['reversed'] > 0)
 
 
 if __name__ == '__main__':
