@@ -103,12 +103,14 @@ static sim_plan *plan_in_mode(const sim_both_modes *both, guint policy, const ch
 static double replication_s(const sim_both_modes *both, const char *step, int64_t scale,
                             GPtrArray *errors)
 {
+    /* The effort is that of the plainest path. Links, fragments and the analysis add to it. */
+    static const double MARGIN = 1.6;
     sim_plan *plan = plan_in_mode(both, 0, step, scale, errors);
     if (!plan)
         return 0;
     const sim_effort effort = sim_effort_of(plan->config);
     sim_plan_free(plan);
-    return sim_effort_until(&effort, 1) * both->plans->len;
+    return MARGIN * sim_effort_until(&effort, 1) * both->plans->len;
 }
 
 /* The next number of the series 1, 2, 5, 10, 20, ... */
