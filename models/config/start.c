@@ -7,6 +7,7 @@
 
 #include "models/config/config_system.h"
 #include "models/config/demand.h"
+#include "models/config/server.h"
 
 static const mip6_ha_tuning *start_tuning(const model_settings *s)
 {
