@@ -8,6 +8,7 @@
 #include "analysis/base/distribution.h"
 #include "analysis/base/format.h"
 #include "analysis/base/samples.h"
+#include "analysis/base/scale_label.h"
 
 /* A rank or a name, in all columns. In a sweep, columns may differ in their agents. */
 typedef struct agent_line {
@@ -161,14 +162,19 @@ static void add_time_row(GArray *rows, const char *label, bool nested, const dou
         cells[i] = analysis_sample_of(&shares[i], isnan(shares[i]) ? 0u : 1u);
 }
 
-static void add_line_rows(const agent_view *v, const agent_line *line, analysis_ranked q,
-                          GArray *rows)
+static const analysis_metric_row *ranked_metric(analysis_ranked q)
 {
     static const char *const metrics[] = {"load_bps", "mn_mean", "peak_queue_packets",
                                           "dropped_packets"};
+    return analysis_agent_row_find(metrics[q]);
+}
+
+static void add_line_rows(const agent_view *v, const agent_line *line, analysis_ranked q,
+                          GArray *rows)
+{
     bool load = q == ANALYSIS_RANKED_LOAD, partly = false;
     analysis_table_row row = {line->label, v->pools > 1 && !v->by_name, load && line->limited,
-                              *analysis_agent_row_find(metrics[q]), NULL};
+                              *ranked_metric(q), NULL};
     row.as.unit = row.utilisation ? ANALYSIS_SHARE : row.as.unit;
     analysis_sample *cells = add_table_row(rows, row, v->n);
     g_autofree double *in_service = g_new(double, v->n);
@@ -248,10 +254,11 @@ GPtrArray *analysis_agent_tables(analysis_results *r, analysis_runs *const *colu
                                  guint most_agents)
 {
     GPtrArray *tables = g_ptr_array_new_with_free_func(agent_table_free);
-    bool single = true, bindings = false;
+    bool single = true, bindings = false, is_sample = false;
     for (guint i = 0; i < n; i++) {
         single = single && columns[i]->run_ids->len == 1;
         bindings = bindings || analysis_counts_bindings(r, columns[i]->ids);
+        is_sample = is_sample || analysis_scale_of(r, columns[i]->ids) > 1;
     }
     agent_view v = view_of(r, columns, n, false);
     if (v.lines->len > 0 && v.window_s > 0)
@@ -261,7 +268,8 @@ GPtrArray *analysis_agent_tables(analysis_results *r, analysis_runs *const *colu
         v = view_of(r, columns, n, true);
     }
     for (int q = single ? ANALYSIS_RANKED_LOAD : ANALYSIS_RANKED_NODES; q < ANALYSIS_N_RANKED; q++)
-        if (v.lines->len > 0 && v.window_s > 0)
+        if (v.lines->len > 0 && v.window_s > 0 &&
+            (!is_sample || ranked_metric((analysis_ranked)q)->scales))
             add_agent_table(tables, &v, (analysis_ranked)q, bindings, most_agents);
     view_clear(&v);
     return tables;

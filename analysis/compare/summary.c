@@ -11,6 +11,7 @@
 #include "analysis/compare/compare.h"
 #include "analysis/base/losses.h"
 #include "analysis/base/omitted.h"
+#include "analysis/base/scale_label.h"
 
 enum {
     WIDTH = 80,
@@ -59,6 +60,9 @@ static const row move_rows[] = {
     {"mn_unfilled_lists", false}, {"registered_at_end", true},
 };
 
+/* What a sample of the sessions has of move_rows. */
+static const row site_rows[] = {{"far_traffic", true}, {"backhaul_rate", true}};
+
 /* For runs in which agents failed. */
 static const row failure_rows[] = {
     {"failure_outages", true}, {"failure_outages_unfinished", true}, {"failure_outage_mean", true},
@@ -88,6 +92,7 @@ typedef struct table {
     guint n;
     int width;              /* of a column */
     char *ids;              /* ids of its runs: "1, 2, 5" */
+    bool is_sample;         /* some run simulated only a sample of the sessions */
     GString *out;
 } table;
 
@@ -215,7 +220,7 @@ static bool put_metric_row(table *t, const analysis_metric_row *m, bool always)
     }
     const char *label = m->of_class ? analysis_print("    %s", m->of_class)
                                     : analysis_print("  %s", analysis_metric_label(m));
-    if (any || always)
+    if (any || (always && (m->scales || !t->is_sample)))
         put_summary_row(t, label, m, best_value_of(t, m, values), values);
     return any;
 }
@@ -362,8 +367,12 @@ static void put_summary_table(table *t)
     put_summary_rows(t, balance_rows, G_N_ELEMENTS(balance_rows));
     put_heading(t, "Service");
     put_summary_rows(t, service_rows, G_N_ELEMENTS(service_rows));
-    put_heading(t, "Reassignments and their cost");
-    put_summary_rows(t, move_rows, G_N_ELEMENTS(move_rows));
+    if (t->is_sample) {
+        put_part(t, "Sites", site_rows, G_N_ELEMENTS(site_rows));
+    } else {
+        put_heading(t, "Reassignments and their cost");
+        put_summary_rows(t, move_rows, G_N_ELEMENTS(move_rows));
+    }
     put_part(t, "Agent failures", failure_rows, G_N_ELEMENTS(failure_rows));
     put_part(t, "IPsec", ipsec_rows, G_N_ELEMENTS(ipsec_rows));
     put_summary_losses(t);
@@ -456,6 +465,7 @@ static void summarise_text(analysis_results *r, const GPtrArray *groups,
         table t = {.results = r, .style = style, .columns = columns + i, .n = n, .out = out,
                    .width = MIN(MAX_COLUMN, (WIDTH - LABEL) / (int)n),
                    .ids = join_ids(columns + i, n)};
+        t.is_sample = analysis_scale_of(r, t.ids) > 1;
         g_string_append(out, i ? "\n" : "");
         put_summary_table(&t);
         g_free(t.ids);

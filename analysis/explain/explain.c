@@ -5,9 +5,13 @@
 #include <string.h>
 
 #include "analysis/base/clock.h"
+#include "analysis/base/scale_label.h"
 
 bool analysis_explains(analysis_results *r, int64_t run_id)
 {
+    g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
+    if (analysis_scale_of(r, id) > 1)
+        return false;
     /* Older files lack this table. */
     return analysis_has_table(r, "signal_work") && analysis_number(r,
         "SELECT count(*) FROM run_param WHERE run_id = %" G_GINT64_FORMAT " AND (key, value) IN"

@@ -114,6 +114,7 @@ static void put_plan_answer(analysis_page *page, bool with_details)
                       "</span></p>\n<h2 id=\"answer\">Answer</h2>\n<div class=\"verdict\">\n",
                       plain, question);
     put_plan_sentences(page, with_details ? "'answer', 'detail'" : "'answer'");
+    put_plan_sentences(page, "'headroom'");
     if (analysis_any(page->results, "SELECT 1 FROM plan_text WHERE text LIKE '%%probably%%'"))
         analysis_page_put(page, "<p class=\"dim\"><q>Probably</q>: not significant at 95 %% "
                           "confidence; more replications could change this.</p>\n");

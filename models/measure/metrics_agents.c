@@ -5,24 +5,24 @@
 #include "models/measure/recorders.h"
 
 static const model_metric rows[] = {
-    {"load_bps", "load", "bit/s", .per_agent = true,
+    {"load_bps", "load", "bit/s", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "tunnel traffic offered to this agent while it was in service",
      .undefined = "it was never in service"},
-    {"offered_load", "offered load", "1", .per_agent = true,
+    {"offered_load", "offered load", "1", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "offered utilisation of this agent (1 is saturation): load_bps divided by its "
              "capacity, plus the per-packet processing time; or its packet rate divided by "
              "`capacity-packets`, if that is more",
      .undefined = "it was never in service, or its capacity is unlimited"},
-    {"capacity_bps", "capacity", "bit/s", .per_agent = true,
+    {"capacity_bps", "capacity", "bit/s", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "forwarding capacity of this agent, excluding packet_cost; with `capacity-packets`, "
              "for packets of the scenario's mean size",
      .undefined = "it is unlimited"},
-    {"limit_pps", "packet rate limit", "1/s", .per_agent = true,
+    {"limit_pps", "packet rate limit", "1/s", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "`capacity-packets` of this agent", .undefined = "it has no such limit"},
-    {"limit_bps", "bit rate limit", "bit/s", .per_agent = true,
+    {"limit_bps", "bit rate limit", "bit/s", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "forwarding capacity of this agent if `capacity-packets` did not limit it",
      .undefined = "it has no `capacity-packets`, or no other limit"},
-    {"packet_cost", "cost of a packet", "bytes", .per_agent = true,
+    {"packet_cost", "cost of a packet", "bytes", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "per-packet processing time, expressed as the bytes that this agent could forward in "
              "that time"},
     {"peak_queue_packets", "peak queue", "packets", .per_agent = true, .better = -1,
@@ -30,9 +30,10 @@ static const model_metric rows[] = {
     {"peak_queue_bytes", "peak queue in bytes", "bytes", .per_agent = true, .better = -1,
      .help = "maximum queue length of this agent in bytes"},
     {"queue_mean_packets", "mean queue", "packets", .per_agent = true, .better = -1,
+     .scaling = MODEL_INVARIANT,
      .help = "time-averaged queue length of this agent",
      .undefined = "the run ended within the warm-up"},
-    {"mn_mean", "mean mobile nodes", "1", .per_agent = true,
+    {"mn_mean", "mean mobile nodes", "1", .per_agent = true, .scaling = MODEL_TIMES_SCALE,
      .help = "time-averaged number of mobile nodes that this agent served; stale bindings do not "
              "count",
      .undefined = "it was never in service"},
@@ -41,15 +42,18 @@ static const model_metric rows[] = {
              "count",
      .undefined = "it was never in service"},
     {"tunnelled_packets", "packets tunnelled", "packets", .per_agent = true,
+     .scaling = MODEL_INVARIANT,
      .help = "packets that this agent accepted into its queue for a tunnel"},
-    {"tunnelled_bytes", "bytes tunnelled", "bytes", .per_agent = true,
+    {"tunnelled_bytes", "bytes tunnelled", "bytes", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "bytes of tunnelled packets as they leave the agent, including the outer header "
              "towards a node"},
     {"dropped_packets", "packets lost", "packets", .per_agent = true, .better = -1,
+     .scaling = MODEL_INVARIANT,
      .help = "packets lost at this agent, signalling included, for any cause"},
     {"refused_registrations", "registrations refused", "1", .per_agent = true, .better = -1,
      .help = "registrations that this agent rejected"},
     {"overloaded_seconds", "time overloaded", "s", .per_agent = true, .better = -1,
+     .scaling = MODEL_INVARIANT,
      .help = "number of seconds at whose end this agent's offered load over the previous 10 s "
              "exceeded its capacity"},
 };

@@ -27,18 +27,19 @@ static double cache_factor(double nodes)
 static double traffic_cost(const model_settings *s, const model_demands *d, int64_t at_ns)
 {
     const sim_section *section;
+    const double scale = (double)s->mobile_nodes->scale;
     double cost = 0;
     for (size_t i = 0; (section = model_settings_traffic(s, i)); i++) {
         const model_traffic_settings *t = section->base;
         const model_traffic_class *cls = section->variant->impl;
         const double flows =
-            model_demand_senders(d, t) * (t->direction == MODEL_DIRECTION_BOTH ? 2 : 1);
+            model_demand_senders(d, t) / scale * (t->direction == MODEL_DIRECTION_BOTH ? 2 : 1);
         const double acknowledged = cls->object ? 1.5 : 1;
         const double packets = model_demand_packets(d, section, at_ns) * acknowledged * PACKET_S;
         cost += t->step_ns > 0 ? fmin(packets, flows * FLUID_STEP_S * 1e9 / (double)t->step_ns)
                                : packets;
     }
-    return cost * cache_factor(model_demand_nodes(d));
+    return cost * cache_factor(model_demand_nodes(d) / scale);
 }
 
 static double signalling_cost(const model_settings *s, double nodes)
@@ -55,7 +56,8 @@ static void estimate_effort(const model_settings *s, const model_demands *d, sim
 {
     const model_mobility_class *mobility = s->mobility->variant->impl;
     const double duration_ns = (double)s->scenario->duration_ns;
-    const double nodes = model_demand_nodes(d) + (double)s->mobile_nodes->crowd;
+    const double nodes = model_demand_nodes(d) / (double)s->mobile_nodes->scale +
+                         (double)s->mobile_nodes->crowd;
     e->has_trace = mobility->name != NULL;
     e->starting_s = nodes * REGISTRATION_S;
     e->starts = (double)model_settings_start_ns(s) / duration_ns;

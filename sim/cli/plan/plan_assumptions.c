@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/fluid_label.h"
+#include "analysis/base/format.h"
 #include "sim/cli/plan/plan_answer.h"
 #include "sim/cli/plan/plan_output.h"
 
@@ -95,10 +96,12 @@ static void add_mode_assumption(const sim_plan_answer *a, const sim_plan_try *an
                                 analysis_results *results, GPtrArray *lines)
 {
     g_autofree char *ids = analysis_ids(any->run_ids), *label = analysis_fluid_label(results, ids);
+    const sim_plan_method *method = a->question->method;
     if (label)
-        g_ptr_array_add(lines, g_strdup_printf("Simulated in %s. --step confirms the answer "
-                                               "packet-level.", label));
-    for (guint i = 0; a->rough && i < MIN(a->policies->len, a->rough->policies->len); i++) {
+        g_ptr_array_add(lines, g_strdup_printf("Simulated in %s. %s", label,
+            method->is_beyond_packets ? "`mip6sim compare --check-fluid` tests that at lower rates."
+                                      : "--step confirms the answer packet-level."));
+    for (guint i = 0; method->rough_steps && i < a->policies->len; i++) {
         const sim_plan_policy *p = a->policies->pdata[i];
         g_autofree char *fluid = sim_plan_short(a->question, a->rough->policies->pdata[i]);
         g_autofree char *packets = sim_plan_short(a->question, p);
@@ -106,6 +109,31 @@ static void add_mode_assumption(const sim_plan_answer *a, const sim_plan_try *an
                                                "runs, which decide, give %s.", p->name, fluid,
                                                packets));
     }
+}
+
+/* Says which samples gave the answer, and what each of them gave where they left doubt. */
+static void add_sample_assumptions(const GPtrArray *years, GPtrArray *lines)
+{
+    const sim_plan_question *q = ((const sim_plan_answer *)years->pdata[0])->question;
+    const guint place = lines->len;
+    int64_t least = INT64_MAX, most = 1;
+    ANALYSIS_EACH(const sim_plan_answer, a, years)
+        ANALYSIS_EACH(const sim_plan_policy, p, a->policies) {
+            const int64_t scale = sim_plan_limit(q, p)->network->scale;
+            least = MIN(least, scale);
+            most = MAX(most, scale);
+            if (p->samples)
+                g_ptr_array_add(lines, g_strdup_printf("Samples for %s%s: %s.", p->name,
+                    q->grows ? analysis_print(" in year %u", a->year) : "", p->samples));
+        }
+    const char *size = most == 1 ? "all sessions"
+        : analysis_print("one in %s%" G_GINT64_FORMAT " sessions",
+                         least < most ? analysis_print("%" G_GINT64_FORMAT " to ", least) : "",
+                         most);
+    g_ptr_array_insert(lines, (gint)place, g_strdup_printf(
+        "The search simulated a sample of the sessions, with the traffic of all%s. The values at "
+        "the limit were simulated again with a sample at least four times as large (%s), which "
+        "decides.", q->method->assumes_steady_start ? " and a steady start" : "", size));
 }
 
 GPtrArray *sim_plan_assumptions(const GPtrArray *years, analysis_results *results)
@@ -116,6 +144,8 @@ GPtrArray *sim_plan_assumptions(const GPtrArray *years, analysis_results *result
     const sim_plan_try *low = p->tries->pdata[0], *high = p->tries->pdata[p->tries->len - 1];
     GPtrArray *lines = g_ptr_array_new_with_free_func(g_free);
     add_mode_assumption(last, low, results, lines);
+    if (q->method->samples)
+        add_sample_assumptions(years, lines);
     add_agent_assumptions(last, lines);
     g_ptr_array_add(lines, traffic_assumption(q, low, high));
     if (high->network->crowd > 0)

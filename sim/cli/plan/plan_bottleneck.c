@@ -142,6 +142,8 @@ static char *agents_bottleneck(const sim_plan_try *t)
 
 static char *refusals_bottleneck(analysis_results *results, const sim_plan_try *t)
 {
+    if (t->network->scale > 1)      /* a sample has no other reason to reject, and no counts */
+        return g_strdup("the session limit (`max-bindings`)");
     const double nodes = sim_point_sample(results, t->run_ids, "refused_nodes").mean;
     const bool full = sim_point_sample(results, t->run_ids, "failed_registrations_130").mean > 0;
     return g_strdup_printf(full ? "the session limit (`max-bindings`). Agents rejected %.0f nodes"

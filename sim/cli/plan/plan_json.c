@@ -26,6 +26,7 @@ static void put_json_network(analysis_results *results, const sim_plan_try *t, G
     analysis_json_number(out, "agents_in_service", t->network->in_service);
     analysis_json_number(out, "capacity_bps", t->network->capacity_bps);
     analysis_json_number(out, "nodes", t->network->nodes + t->network->crowd);
+    analysis_json_number(out, "scale", (double)t->network->scale);
     analysis_json_number(out, "offered_bps", t->network->traffic_bps);
     analysis_json_number(out, "offered_load", t->network->load);
     put_json_mean(results, t, "loss_ratio", out);
@@ -86,6 +87,9 @@ static void put_json_policies(const sim_plan_question *q, const char *name,
         if (p->dead_site)
             analysis_json_text(out, "dead_site", p->dead_site);
         put_json_range(q, &p->asked, out);
+        analysis_json_number(out, "load_at_limit", sim_plan_limit_load(q, p));
+        if (p->enlarged > 0)
+            analysis_json_bool(out, "sample_confirmed", !p->is_unsettled);
         if (sim_plan_worst_failure(q, p))
             analysis_json_text(out, "worst_failure", sim_plan_worst_failure(q, p));
         if (bottleneck)
@@ -133,6 +137,8 @@ void sim_plan_json(const GPtrArray *years, analysis_results *results, GString *o
         put_json_years(years, results, out);
     else
         put_json_answer(first, results, out);
+    g_autofree char *headroom = sim_plan_headroom_text(years);
+    analysis_json_text(out, "headroom", headroom);
     analysis_json_texts(out, "assumptions", assumptions);
     analysis_json_close(out, "}\n");
 }

@@ -124,6 +124,7 @@ static sim_plan_verdict judge_one(const analysis_requirement *r, const sim_plan_
     const analysis_sample sample = analysis_sample_of(x, values->len);
     const analysis_interval i = analysis_mean_interval(&sample, 0.95);
     v.clear = i.known && (i.low > r->value || i.high < r->value);
+    v.repeats = sample.n > 1 && fabs(mean - r->value) > analysis_t_half(&sample, 0.95);
     return v;
 }
 
@@ -133,12 +134,16 @@ static void add_verdict(sim_plan_verdict *all, const sim_plan_verdict *one)
 {
     const double miss = fmax(all->miss, one->miss);
     const bool weaker = one->sure != all->sure ? all->sure : one->needed > all->needed;
+    const bool both_repeat = all->repeats && one->repeats;
     if (all->holds != one->holds ? all->holds : weaker == one->holds)
         *all = *one;
+    if (all->holds)
+        all->repeats = both_repeat;
     all->miss = miss;
 }
 
-static const sim_plan_verdict no_objection = {.holds = true, .sure = true, .clear = true};
+static const sim_plan_verdict no_objection = {.holds = true, .sure = true, .clear = true,
+                                              .repeats = true};
 
 /* A guard against loss counts only if a run has exceeded it, so that it costs no replications where
  * loss is small. */
@@ -174,6 +179,7 @@ static sim_plan_verdict judge_hidden_loss(const sim_plan_policy *p, const GPtrAr
         const analysis_requirement *r = requirements->pdata[i];
         if (sim_plan_limits_loss(r) && !analysis_requirement_allows(r, t->hidden_loss))
             return (sim_plan_verdict){.clear = t->run_ids->len >= ENOUGH_RUNS,
+                                      .repeats = t->run_ids->len > 1,
                                       .needed = SIM_RUNS_MOST, .miss = miss_of(r, t->hidden_loss)};
     }
     return no_objection;

@@ -10,6 +10,7 @@
 #include "models/config/config_nodes.h"
 #include "models/config/config_sites.h"
 #include "models/config/demand.h"
+#include "models/config/start.h"
 #include "models/mobility/mobility.h"
 #include "models/traffic/traffic.h"
 #include "sim/cli/plan/plan_failures.h"
@@ -151,6 +152,8 @@ sim_plan_network *sim_plan_network_new(const sim_config *config)
         read_network_agents(n, s, d);
         n->nodes = model_demand_nodes(d);
         n->crowd = (double)s->mobile_nodes->crowd;
+        n->scale = s->mobile_nodes->scale;
+        n->start_note = model_start_note(s);
         n->narrow_links = describe_narrow_links(s);
         n->has_failures = s->n_failures > 0;
         n->final_rate = relative_final_rate(s, d);
@@ -236,7 +239,8 @@ char *sim_plan_no_effect(const char *key, const sim_plan_network *a, const sim_p
     if (g_regex_match_simple("^(home-agents\\.count|site .*\\.agents)$", key, 0, 0) &&
         strcmp(a->kinds, b->kinds) == 0)
         return g_strdup_printf("the number of agents stays %u", a->agents);
-    if (g_regex_match_simple("^(home-agents|site .*)\\.(capacity|per-packet|max-bindings)$|"
+    if (g_regex_match_simple("^(home-agents|site .*)\\.(capacity(-packets)?|per-packet|"
+                             "max-bindings)$|"
                              "^home-agents\\.(queue-limit(-bytes)?|preference|legacy)$",
                              key, 0, 0) && strcmp(a->kinds, b->kinds) == 0)
         return g_strdup("each agent has a value of its own, from [home-agent NAME] or [site NAME]");

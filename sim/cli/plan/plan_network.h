@@ -27,11 +27,13 @@ typedef struct sim_plan_network {
     double capacity_bps;        /* of the agents in service; INFINITY if unlimited */
     double load;                /* offered utilisation of these agents; NAN if unknown */
     double nodes, crowd;        /* see model_demand_nodes; nodes of the flash crowd */
+    int64_t scale;              /* one in so many of `nodes` is simulated */
     double traffic_bps;         /* sum over `traffic` */
     GArray *traffic;            /* sim_plan_traffic */
     char *kinds;                /* sim_plan_kind of each agent, to compare networks */
     char *capacities;           /* "4 of 10 Mbit/s, 1 of 40 Mbit/s at lyon" */
     char *narrow_links;         /* "`rate` of [site c], 100 kbit/s": links of limited rate; or "" */
+    const char *start_note;     /* see model_start_note */
     bool has_trace;
     bool has_failures;          /* agents fail during the run */
     double final_rate;          /* packet rate at the end, over its mean after the warm-up */

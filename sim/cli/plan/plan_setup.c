@@ -2,6 +2,7 @@
 
 #include "sim/cli/plan/plan_setup.h"
 
+#include "sim/cli/plan/plan_sample.h"
 #include "sim/common/say.h"
 
 /* Tables that the search leaves out, and those that explain losses. */
@@ -9,6 +10,36 @@ static const char *const few_tables[] = {"record.events=off", "record.decisions=
                                          "record.histograms=off", "record.fingerprints=off"};
 static const char *const history_tables[] = {"record.events=on", "record.node-history=on",
                                              "record.histograms=off", "record.fingerprints=off"};
+
+static void add_copies(GPtrArray *to, const GPtrArray *texts)
+{
+    for (guint i = 0; texts && i < texts->len; i++)
+        g_ptr_array_add(to, g_strdup(texts->pdata[i]));
+}
+
+static sim_config *parse_with_overrides(const sim_plan_setup *s, guint policy,
+                                        const GPtrArray *more)
+{
+    g_autoptr(GPtrArray) errors = sim_errors_new(), texts = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GArray) overrides = g_array_new(FALSE, FALSE, sizeof(sim_override));
+    add_copies(texts, s->steps);
+    add_copies(texts, more);
+    ANALYSIS_EACH(const char, text, texts) {
+        const sim_override o = {.option = "--set", .text = text};
+        g_array_append_val(overrides, o);
+    }
+    return sim_inputs_parse(&s->inputs, s->file, s->policies->pdata[policy],
+                            (const sim_override *)(void *)overrides->data, overrides->len, errors);
+}
+
+/* Append the scale that suits the network of these overrides, if plan chooses it. */
+static void add_scale(const sim_plan_setup *s, guint policy, GPtrArray *overrides)
+{
+    g_autoptr(sim_config) config = s->enlarged ? parse_with_overrides(s, policy, overrides) : NULL;
+    const int64_t scale = config ? sim_plan_scale_for(config, s->enlarged) : 0;
+    if (scale > 0)
+        g_ptr_array_add(overrides, g_strdup_printf("mobile-nodes.scale=%" G_GINT64_FORMAT, scale));
+}
 
 static sim_plan *read_with_overrides(const sim_plan_setup *s, guint policy, const GPtrArray *more,
                                      bool history, GPtrArray *errors)
@@ -24,25 +55,28 @@ static sim_plan *read_with_overrides(const sim_plan_setup *s, guint policy, cons
                         (const char *const *)overrides->pdata, errors);
 }
 
-static void add_copies(GPtrArray *to, const GPtrArray *texts)
-{
-    for (guint i = 0; texts && i < texts->len; i++)
-        g_ptr_array_add(to, g_strdup(texts->pdata[i]));
-}
-
 /* The overrides for the year and the value, which may be NULL. */
 static GPtrArray *first_overrides(const sim_plan_setup *s, const char *value)
 {
     GPtrArray *overrides = g_ptr_array_new_with_free_func(g_free);
+    add_copies(overrides, s->assumed);
     add_copies(overrides, s->grown);
     if (value)
         g_ptr_array_add(overrides, g_strdup(value));
     return overrides;
 }
 
+sim_config *sim_plan_inspect(const sim_plan_setup *s, guint policy, const char *value)
+{
+    g_autoptr(GPtrArray) overrides = first_overrides(s, value);
+    add_scale(s, policy, overrides);
+    return parse_with_overrides(s, policy, overrides);
+}
+
 sim_plan *sim_plan_read(const sim_plan_setup *s, guint policy, const char *value, GPtrArray *errors)
 {
     g_autoptr(GPtrArray) overrides = first_overrides(s, value);
+    add_scale(s, policy, overrides);
     return read_with_overrides(s, policy, overrides, false, errors);
 }
 
@@ -86,6 +120,7 @@ static GPtrArray *failures_to_try(const sim_plan_question *q, const model_settin
 
 static bool configure_try(const sim_plan_setup *s, guint policy, sim_plan_try *t, GPtrArray *errors)
 {
+    add_scale(s, policy, t->overrides);
     t->plan = read_with_overrides(s, policy, t->overrides, false, errors);
     t->network = t->plan ? sim_plan_network_of(t->plan, errors) : NULL;
     if (!t->network)
@@ -104,7 +139,7 @@ GPtrArray *sim_plan_tries_new(const sim_plan_setup *s, guint policy, const char 
     const char *value = s->question->values->pdata[index];
     g_autoptr(GPtrArray) overrides = first_overrides(s, value);
     g_autoptr(GPtrArray) tries = g_ptr_array_new_with_free_func((GDestroyNotify)sim_plan_try_free);
-    sim_plan *intact = read_with_overrides(s, policy, overrides, false, errors);
+    sim_plan *intact = sim_plan_read(s, policy, value, errors);
     if (!intact) {
         add_where(s, policy, value, errors);
         return NULL;
@@ -118,6 +153,7 @@ GPtrArray *sim_plan_tries_new(const sim_plan_setup *s, guint policy, const char 
     for (guint i = 0; good && i < failures->len; i++) {
         sim_plan_try *t = sim_plan_try_new(s->question, index, failures->pdata[i]);
         g_ptr_array_add(tries, t);
+        t->n_failures = failures->len;
         t->is_scaled = is_scaled;
         add_copies(t->overrides, overrides);
         sim_plan_take_down(settings, t->failure, t->overrides);

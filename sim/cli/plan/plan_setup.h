@@ -15,8 +15,14 @@ typedef struct sim_plan_setup {
     double times;                   /* traffic in this year, as a multiple of the scenario's */
     const GPtrArray *grown;         /* char *: overrides for the nodes of this year; or NULL */
     const GPtrArray *steps;         /* char *: overrides that choose the mode; or NULL */
+    const GPtrArray *assumed;       /* see sim_plan_method; may be NULL */
+    guint enlarged;                 /* size of the sample, where that of the search is 1; 0: the
+                                     * scenario decides how many sessions are simulated */
 } sim_plan_setup;
 
+/* Like sim_plan_read, but without the checks, which take long if there are millions of nodes. NULL
+ * if the scenario cannot be read. */
+sim_config *sim_plan_inspect(const sim_plan_setup *setup, guint policy, const char *value);
 /* The scenario of the setup's year under a policy. value: "KEY=VALUE"; may be NULL. NULL with
  * errors appended. */
 sim_plan *sim_plan_read(const sim_plan_setup *setup, guint policy, const char *value,

@@ -74,6 +74,9 @@ static GArray *plan_texts_of(const GPtrArray *years, analysis_results *results)
     }
     if (sim_plan_counts_failed(q))
         add_text(texts, "detail", sim_plan_counts_failed(q));
+    g_autofree char *headroom = sim_plan_headroom_text(years);
+    if (headroom)
+        add_text(texts, "headroom", headroom);
     ANALYSIS_EACH(const char, line, assumptions)
         add_text(texts, "assumption", line);
     return texts;

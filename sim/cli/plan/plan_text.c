@@ -61,6 +61,9 @@ static void put_answers(const GPtrArray *years, analysis_results *results, GStri
                 put_policy_answer(a, a->policies->pdata[i], results, out);
     if (sim_plan_counts_failed(q))
         put_wrapped(2, sim_plan_counts_failed(q), out);
+    g_autofree char *headroom = sim_plan_headroom_text(years);
+    if (headroom)
+        put_wrapped(2, headroom, out);
 }
 
 GPtrArray *sim_plan_required_metrics(const sim_plan_question *q)
@@ -156,9 +159,9 @@ static void put_costs(const sim_plan_answer *a, analysis_results *results, GStri
     bool any = false;
     sim_point_headings(table, costs);
     ANALYSIS_EACH(const sim_plan_policy, p, a->policies) {
-        if (!p->asked.found && !p->eased.found)
-            continue;
         const sim_plan_try *t = sim_plan_limit(a->question, p);
+        if ((!p->asked.found && !p->eased.found) || t->network->scale > 1)
+            continue;       /* none of these costs scales */
         begin_try_row(table, a, p, t);
         sim_point_cells(table, results, t->run_ids, costs);
         any = true;

@@ -1,0 +1,12 @@
+/* Runs that simulate only a sample of the sessions (`scale` of [mobile-nodes]).
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/base/results.h"
+
+/* The largest `scale` of these runs ("1, 4, 7", or a query for their ids); 1 if none has one. */
+int64_t analysis_scale_of(analysis_results *results, const char *ids);
+/* "a sample of one in 400 sessions: metrics that do not scale are withheld". NULL if all runs
+ * simulate every session. Kept until the program ends. */
+const char *analysis_scale_label(analysis_results *results, const char *ids);

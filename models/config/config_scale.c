@@ -1,0 +1,201 @@
+/* See config_scale.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "models/config/config_scale.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/config/config_ipsec.h"
+#include "models/config/config_nodes.h"
+#include "models/config/config_sites.h"
+#include "models/config/config_system.h"
+#include "models/config/server.h"
+#include "models/mobility/mobility.h"
+#include "models/traffic/traffic.h"
+
+/* ---- what a sample cannot represent ---------------------------------------------------------- */
+
+static char *traffic_header(const sim_section *traffic)
+{
+    return g_strdup_printf("[traffic%s%s]", *traffic->name ? " " : "", traffic->name);
+}
+
+/* A bundle is one source. Only Poisson sources add up to a source of their own kind. */
+static char *traffic_obstacle(const model_settings *s)
+{
+    const sim_section *traffic;
+    for (size_t i = 0; (traffic = model_settings_traffic(s, i)); i++) {
+        const model_traffic_settings *t = traffic->base;
+        g_autofree char *header = traffic_header(traffic);
+        if (((const model_traffic_class *)traffic->variant->impl)->gaps != MODEL_GAPS_RANDOM)
+            return g_strdup_printf("model = %s of %s (it needs model = poisson)",
+                                   traffic->variant->name, header);
+        if (t->rates == MODEL_RATES_ZIPF)
+            return g_strdup_printf("rates = zipf of %s (it needs equal or lognormal rates)",
+                                   header);
+    }
+    return NULL;
+}
+
+/* A policy that reassigns heavy sessions first finds them in the sample, too. */
+static char *policy_obstacle(const model_settings *s)
+{
+    const mip6_policy *policy = s->policy_class->policy;
+    const model_policy_data *data = s->policy->variant_data;
+    if (s->policy->variant->file)
+        return g_strdup("a policy from a file, which would see the node counts of the sample");
+    if (policy->look && data->tuning.candidates != MIP6_CANDIDATES_BY_RATE)
+        return g_strdup_printf("policy %s, which would reassign a whole bundle of sessions in the "
+                               "time that it needs for one", policy->name);
+    if (data->tuning.mn_count_unit > 1 &&
+        model_nodes_present(s->config) > UINT16_MAX * (double)data->tuning.mn_count_unit *
+                                             s->n_agents)
+        return g_strdup("advertised node counts that saturate at 65,535 (remove mn-count-unit "
+                        "from [policy], or raise it)");
+    return NULL;
+}
+
+/* The share of the agents' capacity that the signalling of all sessions takes, roughly. */
+static double signalling_load(const model_settings *s)
+{
+    static const model_traffic_settings message = {.packet_bytes = 100,
+                                                   .direction = MODEL_DIRECTION_UP};
+    static const double MESSAGES_PER_SESSION = 3;
+    const model_mobile_nodes_config *c = s->mobile_nodes;
+    const double lifetime_s = (double)MIN(c->lifetime_ns, s->home_agents->max_lifetime_ns) / 1e9;
+    double per_s = 1e6 / (lifetime_s * (double)c->refresh_ppm), served = 0;
+    if (c->session_ns > 0)
+        per_s += MESSAGES_PER_SESSION * 1e9 / (double)c->session_ns;
+    for (uint32_t i = 0; i < s->n_agents; i++)
+        served += model_settings_served(s, &s->agents[i].own, &message);
+    return model_nodes_present(s->config) * per_s / served;
+}
+
+char *model_scale_obstacle(const model_settings *s)
+{
+    static const double MOST_SIGNALLING = 0.005;
+    const struct { bool applies; const char *what; } features[] = {
+        {((const model_mobility_class *)s->mobility->variant->impl)->name, "a mobility trace"},
+        {s->n_classes > 0, "classes of nodes, [nodes NAME]"},
+        {s->mobile_nodes->crowd > 0, "a flash crowd"},
+        {s->ipsec->on, "[ipsec], whose handshakes queue per session"},
+        {s->system->kind != MODEL_SYSTEM_NONE, "[system], which synchronises each binding"},
+        {sim_config_instance(s->config, "threat", 0), "[threat NAME]"},
+        {sim_config_instance(s->config, "loss", 0), "[loss NAME], which drops single packets"},
+        {s->correspondents->max_bindings > 0, "max-bindings of [correspondents]"},
+        {s->record.per_node, "per-mobile-node of [record]"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(features); i++)
+        if (features[i].applies)
+            return g_strdup(features[i].what);
+    char *what = traffic_obstacle(s);
+    if (!what)
+        what = policy_obstacle(s);
+    if (!what && signalling_load(s) > MOST_SIGNALLING)
+        what = g_strdup_printf("signalling that takes about %.1f %% of the agents' capacity (a "
+                               "longer `lifetime` lowers that)", 100 * signalling_load(s));
+    return what;
+}
+
+/* ---- the size of the sample ------------------------------------------------------------------ */
+
+typedef struct scale_limit {
+    double scale;
+    char *what;
+} scale_limit;
+
+/* Of `sessions`, at least `fewest` must be simulated. */
+static void keep_sessions(scale_limit *limit, double sessions, double fewest, const char *what)
+{
+    if (sessions / fewest >= limit->scale)
+        return;
+    limit->scale = sessions / fewest;
+    g_free(limit->what);
+    limit->what = g_strdup_printf("%.0f simulated sessions %s", fewest, what);
+}
+
+double model_scale_largest(const model_settings *s, char **what)
+{
+    /* Session limits, and the shares of sites in the cells, are then rounded by 1 % at most. */
+    enum { PER_AGENT = 10, PER_LIMIT = 100, PER_CELL = 25, PER_SECTION = 25 };
+    const double present = model_nodes_present(s->config);
+    const sim_section *traffic;
+    scale_limit limit = {.scale = INFINITY};
+    keep_sessions(&limit, present / s->n_agents, PER_AGENT, "per agent");
+    for (uint32_t i = 0; i < s->n_agents; i++)
+        if (s->agents[i].own.max_bindings > 0)
+            keep_sessions(&limit, (double)s->agents[i].own.max_bindings, PER_LIMIT,
+                          "within max-bindings");
+    if (s->sites || s->access->link.rate_bps > 0)
+        keep_sessions(&limit, present / (double)s->access->routers, PER_CELL, "per cell");
+    for (size_t i = 0; (traffic = model_settings_traffic(s, i)); i++) {
+        const double senders = model_nodes_sending(s, traffic->base);
+        g_autofree char *header = traffic_header(traffic);
+        g_autofree char *where = g_strconcat("in ", header, NULL);
+        if (senders > 0 && model_settings_traffic_bps(s, traffic, senders) > 0)
+            keep_sessions(&limit, senders, PER_SECTION, where);
+    }
+    if (what)
+        *what = g_steal_pointer(&limit.what);
+    g_free(limit.what);
+    return limit.scale;
+}
+
+bool model_scale_check(const model_settings *s, GError **error)
+{
+    const sim_section *nodes = sim_config_section(s->config, "mobile-nodes");
+    if (s->mobile_nodes->scale == 1)
+        return true;
+    g_autofree char *obstacle = model_scale_obstacle(s), *what = NULL;
+    if (obstacle)
+        return sim_config_fail(nodes, "scale", error, "a sample of sessions cannot represent %s",
+                               obstacle);
+    const double largest = model_scale_largest(s, &what);
+    return (double)s->mobile_nodes->scale <= largest ||
+           sim_config_fail(nodes, "scale", error, "leaves fewer than %s: expected at most %.0f",
+                           what, fmax(floor(largest), 1));
+}
+
+/* ---- the run --------------------------------------------------------------------------------- */
+
+/* A load report has 16 bits for the number of nodes. Agents whose counts saturate would all seem
+ * equal to a policy that assigns sessions, so the default unit of 1 is raised until one agent
+ * could have them all. */
+static int64_t count_unit_of(const model_settings *s, int64_t unit)
+{
+    static const double FLUCTUATION = 1.02;
+    const double nodes = model_nodes_simulated(s->config);
+    if (unit > 1)
+        return MAX(unit / s->mobile_nodes->scale, 1);
+    if (!s->policy_class->policy->first_bu || nodes <= UINT16_MAX)
+        return unit;
+    return (int64_t)ceil(FLUCTUATION * nodes / UINT16_MAX);
+}
+
+void model_scale_policy(const model_settings *s, mip6_ha_tuning *tuning, void *policy_config)
+{
+    const mip6_policy *policy = s->policy_class->policy;
+    const int64_t scale = s->mobile_nodes->scale;
+    tuning->mn_count_unit = count_unit_of(s, tuning->mn_count_unit);
+    for (size_t i = 0; scale > 1 && i < policy->n_keys; i++) {
+        const mip6_key *key = &policy->keys[i];
+        int64_t *value = (int64_t *)(void *)((char *)policy_config + key->offset);
+        /* The policy divides `reserve` by the square root of a number of sessions. */
+        if (strcmp(key->name, "reserve") == 0)
+            *value = (int64_t)((double)*value / sqrt((double)scale));
+        else if (strcmp(key->name, "acceptable-nodes") == 0)
+            *value = (*value + scale - 1) / scale;
+    }
+}
+
+/* The sum of N independent lognormal rates has the relative variance e^(spread^2) / N. */
+double model_scale_variance_share(const model_settings *s)
+{
+    const sim_section *traffic;
+    double spread = 0;
+    for (size_t i = 0; (traffic = model_settings_traffic(s, i)); i++) {
+        const model_traffic_settings *t = traffic->base;
+        if (t->rates == MODEL_RATES_LOGNORMAL)
+            spread = fmax(spread, t->rate_spread);
+    }
+    return fmin(sim_exp(spread * spread) / (double)s->mobile_nodes->scale, 1);
+}

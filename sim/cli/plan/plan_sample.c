@@ -1,0 +1,151 @@
+/* See plan_sample.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/cli/plan/plan_sample.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#include "models/config/config_scale.h"
+#include "models/config/demand.h"
+#include "sim/cli/plan/plan_answer.h"
+
+/* ---- the size of a sample -------------------------------------------------------------------- */
+
+/* Kish's effective sample size: few sessions that carry much of the traffic lower it. */
+static double effective_sessions(const sim_plan_network *n)
+{
+    double sum = 0;
+    ANALYSIS_EACH_IN(const sim_plan_traffic, t, n->traffic)
+        if (t->bps > 0 && t->nodes > 0)
+            sum += t->bps / n->traffic_bps * t->bps / n->traffic_bps / t->nodes;
+    return sum * n->nodes > 1 ? 1 / sum : n->nodes;
+}
+
+/* Agents that are far from full need fewer sessions, since their load has room to vary. */
+static double sessions_wanted(const model_settings *s, const sim_plan_network *n)
+{
+    static const double PER_AGENT = 1000, FEWEST = 250, BUSY = 0.6;
+    double smallest_bps = INFINITY, each = PER_AGENT * fmin(n->load / BUSY, 1);
+    for (uint32_t i = 0; i < s->n_agents; i++) {
+        if (s->agents[i].own.max_bindings > 0)
+            each = PER_AGENT;
+        if (model_agent_in_service(&s->agents[i], sim_plan_down_until_ns(s) - 1))
+            smallest_bps = fmin(smallest_bps, (double)s->agents[i].own.capacity_bps);
+    }
+    const double for_smallest = isfinite(n->capacity_bps) && smallest_bps > 0
+        ? n->capacity_bps / smallest_bps : 1;
+    return fmax(fmax(each, FEWEST) * MAX(n->in_service, 1), FEWEST * for_smallest);
+}
+
+/* A multiple of SIM_PLAN_ENLARGEMENT, or 1. */
+static int64_t automatic_scale(const model_settings *s, const sim_plan_network *n)
+{
+    g_autofree char *obstacle = model_scale_obstacle(s);
+    const double scale = fmin(effective_sessions(n) / sessions_wanted(s, n),
+                              model_scale_largest(s, NULL));
+    return obstacle ? 1 : MAX((int64_t)(scale / SIM_PLAN_ENLARGEMENT) * SIM_PLAN_ENLARGEMENT, 1);
+}
+
+int64_t sim_plan_scale_for(const sim_config *config, guint enlarged)
+{
+    g_autoptr(sim_plan_network) network = sim_plan_network_new(config);
+    if (!network)
+        return 0;
+    model_settings *s = model_settings_new(config, NULL);
+    const int64_t own = s->mobile_nodes->scale, automatic = automatic_scale(s, network);
+    model_settings_free(s);
+    /* A scenario's own sample serves for the search or, if it is large enough, to confirm. */
+    const int64_t scale = own == 1 ? automatic
+                        : own * SIM_PLAN_ENLARGEMENT <= automatic ? own * SIM_PLAN_ENLARGEMENT
+                                                                  : own;
+    return MAX(scale / enlarged, 1);
+}
+
+/* ---- the confirmation ------------------------------------------------------------------------ */
+
+/* Might all sessions give another verdict on this value? If the error has halved from the smaller
+ * sample to this one, what remains of it is the difference between them (Richardson
+ * extrapolation). */
+static bool verdict_may_change(const sim_plan_try *t, const sim_plan_try *before)
+{
+    if (t->network->scale == 1)
+        return false;
+    if (!before || before->asked.holds != t->asked.holds)
+        return true;
+    const double extrapolated = 2 * t->asked.miss - before->asked.miss;
+    return t->asked.miss > 1 ? extrapolated < 1 : extrapolated > 1;
+}
+
+/* The try that leaves the policy's answer in doubt, or NULL. */
+static const sim_plan_try *unsettled_try(const sim_plan_question *q, const sim_plan_policy *p,
+                                         const sim_plan_policy *before)
+{
+    const sim_range *r = &p->asked;
+    const guint last = q->values->len - 1, nearest = sim_plan_nearest(p)->index;
+    const guint at_limits[] = {r->first, r->last, r->first - (r->first > 0),
+                               r->last + (r->last < last)};
+    for (size_t i = 0; i < G_N_ELEMENTS(at_limits); i++) {
+        const sim_plan_try *t = sim_plan_find(p, r->found ? at_limits[i] : nearest);
+        if (t && verdict_may_change(t, sim_plan_find(before, t->index)))
+            return t;
+    }
+    return NULL;
+}
+
+/* "3 or more with one in 400 sessions". Free with g_free. */
+static char *answer_of_sample(const sim_plan_question *q, const sim_plan_policy *p)
+{
+    g_autofree char *values = sim_plan_short(q, p);
+    const sim_plan_try *t = p->asked.found ? sim_plan_limit(q, p) : sim_plan_nearest(p);
+    return t->network->scale == 1
+        ? g_strdup_printf("%s with all sessions", values)
+        : g_strdup_printf("%s with one in %" G_GINT64_FORMAT, values, t->network->scale);
+}
+
+/* Both answers have their tries. Afterwards `p` has none, and `before` has those of `p`. */
+static void begin_larger_sample(sim_plan_policy *p, sim_plan_policy *before)
+{
+    GPtrArray *tries = before->tries;
+    before->tries = p->tries;
+    before->asked = p->asked;
+    p->tries = tries;
+    g_ptr_array_set_size(p->tries, 0);
+    sim_plan_forget_rest(p);
+    p->asked = p->eased = (sim_range){0};
+    p->enlarged *= SIM_PLAN_ENLARGEMENT;
+}
+
+static bool enlarge_sample(const sim_plan_question *q, sim_plan_policy *p, sim_plan_policy *before)
+{
+    static const double MOST_SIMULATED = 150000;    /* a run then takes about half a minute */
+    const sim_plan_try *t = unsettled_try(q, p, before);
+    if (!t && !p->samples)
+        return false;
+    g_autofree char *earlier = p->samples ? g_steal_pointer(&p->samples)
+                                          : answer_of_sample(q, before);
+    g_autofree char *latest = answer_of_sample(q, p);
+    p->samples = g_strconcat(earlier, "; ", latest, NULL);
+    p->is_unsettled = t && t->network->nodes / (double)t->network->scale * SIM_PLAN_ENLARGEMENT >
+                           MOST_SIMULATED;
+    if (!t || p->is_unsettled)
+        return false;
+    fprintf(stderr, "plan: %s: the verdict on %s may depend on the size of the sample, so a larger "
+            "one follows\n", p->name, t->value);
+    begin_larger_sample(p, before);
+    return true;
+}
+
+bool sim_plan_enlarge_samples(sim_plan_answer *a)
+{
+    bool any = false;
+    for (guint i = 0; i < sim_plan_n_searches(a); i++) {
+        sim_plan_policy *p = sim_plan_search_at(a, i);
+        if (p->is_final)
+            continue;
+        p->is_final = !enlarge_sample(a->question, p, sim_plan_search_at(a->rough, i));
+        any = any || !p->is_final;
+        ANALYSIS_EACH(sim_plan_try, t, p->tries)
+            t->is_unsettled = p->is_unsettled;
+    }
+    return any;
+}
