@@ -274,6 +274,11 @@ static void read_text(line_reader *r, GString *text)
 
 sim_lines *sim_lines_read(const char *file, GPtrArray *errors)
 {
+    if (g_regex_match_simple("\\.[ct]sv(\\.gz)?$", file, G_REGEX_CASELESS | G_REGEX_RAW, 0)) {
+        sim_lines_error(errors, SIM_ERROR_BAD, file, 0, "is not a scenario. To fit one to measured "
+                        "sessions or throughput: mip6sim new FILE.ini --from %s", file);
+        return NULL;
+    }
     g_autoptr(GString) text = slurp(file, errors);
     if (!text || !to_utf8(text, file, errors) || !check_utf8(text, file, errors))
         return NULL;

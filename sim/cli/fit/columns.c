@@ -1,0 +1,267 @@
+/* See columns.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/cli/fit/columns.h"
+
+#include <string.h>
+
+#include "analysis/base/each.h"
+#include "sim/cli/fit/notation.h"
+
+/* The header and the first time must be among so many rows. */
+enum { HEAD_ROWS = 100 };
+
+#define AMOUNT "(bytes|octets|volume|data|traffic)?"
+#define INSTANT "(time|at|date|datetime|timestamp|ts|unix|epoch|utc|local)*"
+
+/* The patterns are for titles in lower case, with only their letters and digits. */
+static const struct {
+    const char *option, *pattern;
+} roles[SIM_ROLES] = {
+    [SIM_ROLE_START] = {"start", "(acct|session)?(start(ed)?|begin|login|connect(ed)?)" INSTANT
+                                 "|timeunix|timeascii|connectedsince(timet)?"},
+    [SIM_ROLE_END] = {"end", "(acct|session)?(stop(ped)?|end(ed)?|logout|disconnect(ed)?)" INSTANT},
+    [SIM_ROLE_DURATION] = {"duration", "(acct)?sessiontime|(time|stats|session)?(duration|length)"},
+    [SIM_ROLE_BYTES] = {"bytes", "(total)?(bytes|octets|volume)(total)?|total(transfer)?"},
+    [SIM_ROLE_TIME] = {"time", "(unix|date)?time(stamp)?(utc|local)?|ts|t|epoch|seconds?|minutes?|"
+                               "hours?|zeit|uhrzeit|zeitstempel|hora|heure"},
+    [SIM_ROLE_NAME] = {"name", "(series|metric|site|location|region|pop|dc|city|host|instance|"
+                               "node|device|interface|if|field|measurement)(name|id)?|name|label|"
+                               "direction"},
+    [SIM_ROLE_RATE] = {"rate", "value"},
+    [SIM_ROLE_DATE] = {NULL, "date|day|datum|fecha"},
+    [SIM_ROLE_UPDATE] = {NULL, "(acct|last)?update" INSTANT},
+    [SIM_ROLE_BYTES_IN] = {NULL, "(acct|stats)?" AMOUNT "(in(put)?|up(load|link)?|ul|rx|received)"
+                                 AMOUNT "(64)?"},
+    [SIM_ROLE_BYTES_OUT] = {NULL, "(acct|stats)?" AMOUNT "(out(put)?|down(load|link)?|dl|tx|sent)"
+                                  AMOUNT "(64)?"},
+    [SIM_ROLE_GIGAWORDS_IN] = {NULL, "(acct)?inputgigawords"},
+    [SIM_ROLE_GIGAWORDS_OUT] = {NULL, "(acct)?outputgigawords"},
+    [SIM_ROLE_SESSION_ID] = {NULL, "(acct)?sessionid"},
+    [SIM_ROLE_UNIQUE_ID] = {NULL, "acctunique(session)?id"},
+    [SIM_ROLE_USER] = {NULL, "(user|client|peer|subscriber)(name|id)?|commonname|publickey|imsi"},
+    [SIM_ROLE_GATEWAY] = {NULL, "nasipaddress|(gateway|gw|anchor|upf|server)(name|id)?"},
+    [SIM_ROLE_CLIENT] = {NULL, "framedipaddress|trustedip|realaddress"},
+};
+
+typedef struct header_search {
+    sim_delimited *text;
+    GArray *named;
+    GRegex *patterns[SIM_ROLES];
+} header_search;
+
+bool sim_named_column_parse(const char *text, sim_named_column *named)
+{
+    for (sim_role role = SIM_ROLE_START; roles[role].option; role++) {
+        size_t n = strlen(roles[role].option);
+        if (strncmp(text, roles[role].option, n) == 0 && text[n] == '=' && text[n + 1]) {
+            *named = (sim_named_column){.role = role, .title = text + n + 1};
+            return true;
+        }
+    }
+    return false;
+}
+
+void sim_columns_free(sim_columns *columns)
+{
+    ANALYSIS_EACH_IN(sim_column, column, columns->all)
+        g_free(column->title);
+    g_array_unref(columns->all);
+    g_free(columns);
+}
+
+/* ---- titles --------------------------------------------------------------------------------- */
+
+static sim_dimension dimension_of_role(sim_role role)
+{
+    return sim_role_counts_bytes(role) ? SIM_DIMENSION_VOLUME : SIM_DIMENSION_TIME;
+}
+
+static bool title_matches(const GRegex *pattern, const char *title)
+{
+    g_autoptr(GString) plain = g_string_new(NULL);
+    for (; *title; title++)
+        if (g_ascii_isalnum(*title) || (guchar)*title > 127)
+            g_string_append_c(plain, g_ascii_tolower(*title));
+    return g_regex_match(pattern, plain->str, 0, NULL);
+}
+
+static sim_role role_of_title(const header_search *search, const char *title)
+{
+    for (sim_role role = SIM_ROLE_START; role < SIM_ROLES; role++) {
+        g_autofree char *rest = NULL;
+        sim_unit_in_title(title, dimension_of_role(role), &rest);
+        if (title_matches(search->patterns[role], title) ||
+            title_matches(search->patterns[role], rest))
+            return role;
+    }
+    return SIM_ROLE_NONE;
+}
+
+static double unit_of_column(const sim_column *column)
+{
+    const sim_dimension dimension = dimension_of_role(column->role);
+    double unit = sim_unit_in_title(column->title, dimension, NULL);
+    /* RFC 2866, OpenVPN and ocserv define these in seconds and bytes. */
+    const char *defined = dimension == SIM_DIMENSION_VOLUME
+        ? "(?<!kilo|mega|giga|[kmg])bytes|octets"
+        : "^(acct.?session.?time|time_duration|stats_duration)$";
+    return unit > 0 ? unit : g_regex_match_simple(defined, column->title, G_REGEX_CASELESS, 0);
+}
+
+static bool names_column(const sim_named_column *named, const sim_column *column, guint i,
+                         bool by_number)
+{
+    guint64 number;
+    if (by_number && g_ascii_string_to_unsigned(named->title, 10, 1, G_MAXINT, &number, NULL))
+        return number == i + 1;
+    return g_ascii_strcasecmp(named->title, column->title) == 0;
+}
+
+/* A role that the user gives to a column is taken from those that were recognised. */
+static void apply_named_columns(sim_columns *columns, GArray *named, bool by_number)
+{
+    bool is_taken[SIM_ROLES] = {false};
+    for (guint i = 0; i < columns->all->len; i++) {
+        sim_column *column = sim_column_at(columns, (int)i);
+        ANALYSIS_EACH_IN(const sim_named_column, name, named)
+            if (names_column(name, column, i, by_number)) {
+                column->role = name->role;
+                column->is_named = is_taken[name->role] = true;
+            }
+    }
+    is_taken[SIM_ROLE_BYTES_IN] = is_taken[SIM_ROLE_BYTES_OUT] = is_taken[SIM_ROLE_BYTES];
+    is_taken[SIM_ROLE_START] |= is_taken[SIM_ROLE_TIME];
+    is_taken[SIM_ROLE_END] |= is_taken[SIM_ROLE_TIME];
+    ANALYSIS_EACH_IN(sim_column, column, columns->all)
+        if (!column->is_named && is_taken[column->role])
+            column->role = SIM_ROLE_NONE;
+}
+
+/* Titles such as `start_date` and `start_time` name two halves of one time. */
+static void index_column_roles(sim_columns *columns)
+{
+    for (sim_role role = 0; role < SIM_ROLES; role++)
+        columns->first[role] = -1;
+    for (int i = (int)columns->all->len - 1; i >= 0; i--) {
+        sim_column *column = sim_column_at(columns, i);
+        if (column->role == SIM_ROLE_START && sim_columns_have(columns, SIM_ROLE_START) &&
+            g_regex_match_simple("date$", column->title, G_REGEX_CASELESS, 0))
+            column->role = SIM_ROLE_DATE;
+        column->unit = unit_of_column(column);
+        columns->first[column->role] = i;
+    }
+    columns->has_sessions = sim_columns_have(columns, SIM_ROLE_START) ||
+                            sim_columns_have(columns, SIM_ROLE_END) ||
+                            sim_columns_have(columns, SIM_ROLE_DURATION);
+    if (!sim_columns_have(columns, SIM_ROLE_TIME) && !columns->has_sessions) {
+        columns->first[SIM_ROLE_TIME] = columns->first[SIM_ROLE_DATE];
+        columns->first[SIM_ROLE_DATE] = -1;
+    }
+}
+
+/* has_titles false: the row only shows how many columns there are. */
+static sim_columns *columns_of_row(const header_search *search, const sim_row *row, char separator,
+                                   bool has_titles, bool by_number)
+{
+    sim_columns *columns = g_new(sim_columns, 1);
+    *columns = (sim_columns){.separator = separator, .header_line = row->line - !has_titles,
+                             .all = g_array_new(FALSE, FALSE, sizeof(sim_column))};
+    for (guint i = 0; i < row->n; i++) {
+        sim_column column = {.title = has_titles ? g_utf8_make_valid(row->cells[i], -1)
+                                                 : g_strdup_printf("column %u", i + 1)};
+        column.role = role_of_title(search, column.title);
+        g_array_append_val(columns->all, column);
+    }
+    apply_named_columns(columns, search->named, by_number);
+    index_column_roles(columns);
+    return columns;
+}
+
+/* ---- the header ----------------------------------------------------------------------------- */
+
+/* Does the row have a time where these columns expect one? */
+static bool is_data_row(const sim_columns *columns, const sim_row *row)
+{
+    static const sim_role timed[] = {SIM_ROLE_START, SIM_ROLE_END, SIM_ROLE_TIME};
+    for (size_t i = 0; i < G_N_ELEMENTS(timed) && row->n > 1; i++) {
+        sim_notation notation = {0};
+        double seconds;
+        const char *cell = sim_row_cell(row, columns->first[timed[i]]);
+        if (sim_cell_time(&notation, cell, 0, &seconds) != SIM_CELL_EMPTY &&
+            (notation.has_clock || g_ascii_isdigit(*cell)))
+            return true;
+    }
+    return false;
+}
+
+static bool may_be_header(const sim_columns *columns)
+{
+    return columns->all->len > 1 &&
+           (columns->has_sessions || sim_columns_have(columns, SIM_ROLE_TIME));
+}
+
+/* The header is the last row with known titles before the first row of data. Rows above it, such
+ * as a title or `sep=;`, are skipped. NULL if there is none, or with *error. */
+static sim_columns *search_header(const header_search *search, char separator, bool by_number,
+                                  GError **error)
+{
+    g_autoptr(sim_columns) header = NULL;
+    const sim_row *row;
+    if (!sim_delimited_restart(search->text, separator, error))
+        return NULL;
+    for (int i = 0; i < HEAD_ROWS && (row = sim_delimited_next(search->text, error)); i++) {
+        if (header && is_data_row(header, row))
+            return g_steal_pointer(&header);
+        g_autoptr(sim_columns) untitled = columns_of_row(search, row, separator, false, by_number);
+        if (may_be_header(untitled) && is_data_row(untitled, row))
+            return g_steal_pointer(&untitled);
+        g_autoptr(sim_columns) titled = columns_of_row(search, row, separator, true, by_number);
+        if (may_be_header(titled)) {
+            g_clear_pointer(&header, sim_columns_free);
+            header = g_steal_pointer(&titled);
+        }
+    }
+    return NULL;
+}
+
+/* Under a wrong separator a quotation mark may seem open, so errors count only if all fail. Numbers
+ * of columns apply only to a file whose titles are not recognised. */
+static sim_columns *try_separators(const header_search *search, GError **error)
+{
+    g_autoptr(GError) first_error = NULL;
+    for (int by_number = 0; by_number <= 1; by_number++)
+        for (const char *separator = "\t;,| "; *separator; separator++) {
+            g_autoptr(GError) cause = NULL;
+            sim_columns *columns = search_header(search, *separator, by_number, &cause);
+            if (columns) {
+                for (guint i = 0; i < columns->all->len; i++)
+                    ANALYSIS_EACH_IN(sim_named_column, name, search->named)
+                        name->found |= names_column(name, sim_column_at(columns, (int)i), i,
+                                                    by_number);
+                return columns;
+            }
+            if (!first_error && *separator == ',')
+                first_error = g_steal_pointer(&cause);
+        }
+    if (first_error)
+        g_propagate_error(error, g_steal_pointer(&first_error));
+    else
+        sim_delimited_fail(search->text, 0, error, "found no known column titles with rows of data "
+                           "below them. Name the columns by title or number: for sessions, "
+                           "--column start=1 --column duration=2 --column bytes=3; for "
+                           "throughput over time, --column time=1");
+    return NULL;
+}
+
+sim_columns *sim_columns_find(sim_delimited *text, GArray *named, GError **error)
+{
+    header_search search = {.text = text, .named = named};
+    for (sim_role role = SIM_ROLE_START; role < SIM_ROLES; role++) {
+        g_autofree char *whole = g_strdup_printf("^(%s)$", roles[role].pattern);
+        search.patterns[role] = g_regex_new(whole, G_REGEX_RAW, 0, NULL);
+    }
+    sim_columns *columns = try_separators(&search, error);
+    for (sim_role role = SIM_ROLE_START; role < SIM_ROLES; role++)
+        g_regex_unref(search.patterns[role]);
+    return columns;
+}

@@ -1,0 +1,161 @@
+/* See source.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/cli/fit/source.h"
+
+#include <string.h>
+
+const char *sim_skip_text(sim_skip why)
+{
+    static const char *const texts[SIM_SKIPS] = {
+        [SIM_SKIP_DUPLICATE] = "repeating a session",
+        [SIM_SKIP_NO_UPDATE] = "of open sessions without an interim update",
+        [SIM_SKIP_NO_DURATION] = "without a duration",
+        [SIM_SKIP_NO_VALUE] = "without a measured value",
+        [SIM_SKIP_CELLS] = "with too many or too few cells",
+        [SIM_SKIP_TIME] = "without a readable time",
+        [SIM_SKIP_TIME_UNIT] = "with a number that is not a Unix time",
+        [SIM_SKIP_NUMBER] = "with an unreadable number",
+        [SIM_SKIP_IMPOSSIBLE] = "with a negative or impossibly large value",
+    };
+    return texts[why];
+}
+
+int64_t sim_tally_rows_from(const sim_tally *tally, sim_skip first)
+{
+    int64_t n = 0;
+    for (sim_skip why = first; why < SIM_SKIPS; why++)
+        n += tally->rows[why];
+    return n;
+}
+
+sim_source *sim_source_open(const char *path, const sim_notation *notation, GArray *named,
+                            GError **error)
+{
+    g_autoptr(sim_delimited) text = sim_delimited_open(path, error);
+    sim_columns *columns = text ? sim_columns_find(text, named, error) : NULL;
+    if (!columns)
+        return NULL;
+    sim_source *source = g_new(sim_source, 1);
+    *source = (sim_source){.text = g_steal_pointer(&text), .columns = columns,
+                           .notation = *notation};
+    source->notation.separator = columns->separator;
+    return source;
+}
+
+void sim_source_free(sim_source *source)
+{
+    sim_delimited_close(source->text);
+    sim_columns_free(source->columns);
+    g_free(source);
+}
+
+sim_skip sim_source_unread(sim_source *source, const char *cell, sim_skip why)
+{
+    if (!*source->unread)
+        g_strlcpy(source->unread, cell, sizeof source->unread);
+    return why;
+}
+
+sim_cell_state sim_source_time(sim_source *source, const sim_row *row, sim_role role,
+                               double *seconds)
+{
+    const sim_columns *columns = source->columns;
+    if (!sim_columns_have(columns, role))
+        return SIM_CELL_EMPTY;
+    const char *cell = sim_row_cell(row, columns->first[role]);
+    char whole[80];
+    if (sim_columns_have(columns, SIM_ROLE_DATE) && strcspn(cell, ":") <= 2 && strchr(cell, ':')) {
+        g_snprintf(whole, sizeof whole, "%s %s", sim_row_cell(row, columns->first[SIM_ROLE_DATE]),
+                   cell);
+        cell = whole;
+    }
+    sim_cell_state state = sim_cell_time(&source->notation, cell,
+                                         sim_column_at(columns, columns->first[role])->unit,
+                                         seconds);
+    if (state != SIM_CELL_VALUE && state != SIM_CELL_EMPTY)
+        sim_source_unread(source, cell, SIM_SKIP_TIME);
+    return state;
+}
+
+static bool is_in_doubt(const sim_convention *convention)
+{
+    return *convention->doubt && !convention->value;
+}
+
+static bool check_conventions(const sim_source *source, GError **error)
+{
+    const sim_convention *date = &source->notation.date_order, *mark = &source->notation.decimal;
+    if (is_in_doubt(date))
+        return sim_delimited_fail(source->text, date->doubt_line, error, "the order of day and "
+                                  "month in `%s` is ambiguous: add --dates dmy, mdy or ymd",
+                                  date->doubt);
+    return !is_in_doubt(mark) ||
+           sim_delimited_fail(source->text, mark->doubt_line, error, "`%s` may have a decimal "
+                              "mark or a thousands separator: add --decimal point or "
+                              "--decimal comma", mark->doubt);
+}
+
+static bool check_tally(const sim_source *source, GError **error)
+{
+    const sim_tally *tally = &source->tally;
+    const int64_t used = tally->rows[SIM_SKIP_NOT];
+    sim_skip worst = used > 0 ? SIM_SKIP_CELLS : SIM_SKIP_DUPLICATE;
+    for (sim_skip why = worst; why < SIM_SKIPS; why++)
+        worst = tally->rows[why] > tally->rows[worst] ? why : worst;
+    if (used > 0 && used >= sim_tally_rows_from(tally, SIM_SKIP_CELLS))
+        return source->notation.has_clock ||
+               sim_delimited_fail(source->text, 0, error, "expected times of day, found only "
+                                  "dates: the busy hour cannot be found");
+    g_autofree char *unread = g_utf8_make_valid(source->unread, -1);
+    g_autofree char *example = *unread ? g_strdup_printf(", such as `%s`", unread) : g_strdup("");
+    return sim_delimited_fail(
+        source->text, tally->first_line[worst], error,
+        "%" G_GINT64_FORMAT " of %" G_GINT64_FORMAT " rows are rows %s%s%s", tally->rows[worst],
+        sim_tally_rows_from(tally, SIM_SKIP_NOT), sim_skip_text(worst), example,
+        worst == SIM_SKIP_TIME_UNIT ? ": add its unit, such as --unit s"
+        : worst == SIM_SKIP_TIME ? ": expected a time such as 2026-03-04 20:15:00 or 1772655300"
+        : "");
+}
+
+static void count_source_row(sim_source *source, const sim_row *row, sim_skip why)
+{
+    if (source->tally.rows[why]++ == 0)
+        source->tally.first_line[why] = row->line;
+}
+
+/* Reads the rows from a line on. From the first ambiguous cell it only looks for the convention.
+ * Once that is known, it returns the line to go back to; otherwise 0. */
+static int64_t read_rows_from(sim_source *source, int64_t from, const sim_row_reader *reader,
+                              void *state, GError **error)
+{
+    sim_notation *notation = &source->notation;
+    int64_t doubtful = 0;
+    const sim_row *row;
+    if (!sim_delimited_restart(source->text, source->columns->separator, error))
+        return 0;
+    while (!*error && (row = sim_delimited_next(source->text, error))) {
+        if (row->line < from)
+            continue;
+        notation->line = row->line;
+        sim_skip why = row->n > source->columns->all->len ? SIM_SKIP_CELLS
+                                                          : reader->parse(state, row, error);
+        if (*notation->date_order.doubt || *notation->decimal.doubt) {
+            doubtful = doubtful ? doubtful : row->line;
+            if (is_in_doubt(&notation->date_order) || is_in_doubt(&notation->decimal))
+                continue;
+            *notation->date_order.doubt = *notation->decimal.doubt = *source->unread = '\0';
+            return doubtful;
+        }
+        count_source_row(source, row, why);
+        if (why == SIM_SKIP_NOT && !*error)
+            reader->keep(state, error);
+    }
+    return 0;
+}
+
+bool sim_source_read(sim_source *source, const sim_row_reader *reader, void *state, GError **error)
+{
+    for (int64_t from = source->columns->header_line + 1; from > 0 && !*error;)
+        from = read_rows_from(source, from, reader, state, error);
+    return !*error && check_conventions(source, error) && check_tally(source, error);
+}

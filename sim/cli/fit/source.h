@@ -1,0 +1,59 @@
+/* One file of measurements: reads its rows, and counts those that are skipped.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "sim/cli/fit/columns.h"
+#include "sim/cli/fit/notation.h"
+
+/* Why a row is skipped. */
+typedef enum sim_skip {
+    SIM_SKIP_NOT,
+    SIM_SKIP_DUPLICATE,
+    SIM_SKIP_NO_UPDATE,
+    SIM_SKIP_NO_DURATION,
+    SIM_SKIP_NO_VALUE,
+    /* From here on the row is damaged, or the file is misunderstood. */
+    SIM_SKIP_CELLS,
+    SIM_SKIP_TIME,
+    SIM_SKIP_TIME_UNIT,
+    SIM_SKIP_NUMBER,
+    SIM_SKIP_IMPOSSIBLE,
+    SIM_SKIPS
+} sim_skip;
+
+typedef struct sim_tally {
+    int64_t rows[SIM_SKIPS], first_line[SIM_SKIPS];
+} sim_tally;
+
+typedef struct sim_source {
+    sim_delimited *text;
+    sim_columns *columns;
+    sim_notation notation;
+    sim_tally tally;
+    char unread[48];            /* the first cell that could not be read */
+} sim_source;
+
+/* A row is parsed first, and kept only if its cells have a single meaning. */
+typedef struct sim_row_reader {
+    sim_skip (*parse)(void *state, const sim_row *row, GError **error);
+    void (*keep)(void *state, GError **error);
+} sim_row_reader;
+
+/* notation: what the user has stated. named: sim_named_column. NULL with *error. */
+sim_source *sim_source_open(const char *path, const sim_notation *notation, GArray *named,
+                            GError **error);
+void sim_source_free(sim_source *source);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(sim_source, sim_source_free)
+
+/* Reads all rows. False with *error, also if most of them are damaged. */
+bool sim_source_read(sim_source *source, const sim_row_reader *reader, void *state, GError **error);
+/* Reads the time in the first column with this role, with the date if that has its own column. */
+sim_cell_state sim_source_time(sim_source *source, const sim_row *row, sim_role role,
+                               double *seconds);
+/* Keeps a cell as an example for the error message. Returns `why`. */
+sim_skip sim_source_unread(sim_source *source, const char *cell, sim_skip why);
+
+/* A phrase that follows "rows", such as "without a duration". */
+const char *sim_skip_text(sim_skip why);
+int64_t sim_tally_rows_from(const sim_tally *tally, sim_skip first);

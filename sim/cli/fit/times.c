@@ -1,0 +1,253 @@
+/* Dates, times of day and durations. See notation.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <string.h>
+
+#include "sim/cli/fit/notation.h"
+
+enum { DAY_S = 86400, JULIAN_DAY_OF_1970 = 719163 };
+
+/* The parts of a time, in whatever order they were written. */
+typedef struct time_parts {
+    int n_fields;
+    int64_t fields[3];          /* the numbers of the date */
+    int month;                  /* if it is given by name */
+    char mark;                  /* behind the first field */
+    bool has_clock, has_offset;
+    double clock_s;
+    int32_t offset_s;
+} time_parts;
+
+static int64_t take_time_number(const char **at)
+{
+    int64_t n = 0;
+    for (; g_ascii_isdigit(**at); (*at)++)
+        n = MIN(n * 10 + (**at - '0'), INT64_C(1) << 50);
+    return n;
+}
+
+/* Reads ":mm[:ss[.fff]]" behind the hours. Returns the number of colons, or 0 if it is invalid. */
+static int take_clock(const char **at, int64_t hours, double *seconds)
+{
+    int colons = 0;
+    *seconds = (double)hours * 3600;
+    for (; colons < 2 && **at == ':' && g_ascii_isdigit((*at)[1]); colons++) {
+        (*at)++;
+        int64_t n = take_time_number(at);
+        if (n > 60)
+            return 0;
+        *seconds += (double)n * (colons == 0 ? 60 : 1);
+    }
+    if (colons == 2 && (**at == '.' || **at == ',')) {
+        (*at)++;
+        for (double place = 0.1; g_ascii_isdigit(**at); (*at)++, place /= 10)
+            *seconds += (**at - '0') * place;
+    }
+    return colons;
+}
+
+/* Reads +01, +0100 or +01:00. */
+static bool take_utc_offset(const char **at, time_parts *parts)
+{
+    const char *sign = (*at)++;
+    int64_t n = take_time_number(at), hours = *at - sign > 3 ? n / 100 : n;
+    int64_t minutes = *at - sign > 3 ? n % 100 : 0;
+    if (**at == ':') {
+        (*at)++;
+        minutes = take_time_number(at);
+    }
+    if (hours > 14 || minutes > 59)
+        return false;
+    parts->has_offset = true;
+    parts->offset_s = (int32_t)(hours * 3600 + minutes * 60) * (*sign == '-' ? -1 : 1);
+    return true;
+}
+
+/* Days of the week are skipped, and so are abbreviations of zones, which are not unique. */
+static bool take_time_word(const char **at, time_parts *parts)
+{
+    static const char months[] = "janfebmaraprmayjunjulaugsepoctnovdec";
+    char word[4] = "";
+    for (size_t n = 0; g_ascii_isalpha(**at); (*at)++)
+        if (n < 3)
+            word[n++] = g_ascii_tolower(**at);
+    const char *month = strlen(word) == 3 ? strstr(months, word) : NULL;
+    if (month && (month - months) % 3 == 0) {
+        parts->month = (int)(month - months) / 3 + 1;
+    } else if (strcmp(word, "am") == 0 || strcmp(word, "pm") == 0) {
+        parts->clock_s -= parts->clock_s >= 12 * 3600 ? 12 * 3600 : 0;
+        parts->clock_s += *word == 'p' ? 12 * 3600 : 0;
+    } else if (strcmp(word, "z") == 0 || strcmp(word, "utc") == 0 || strcmp(word, "gmt") == 0) {
+        parts->has_offset = true;
+    } else if (!parts->has_clock) {
+        return strcmp(word, "t") == 0 || strcmp(word, "at") == 0 ||
+               (strlen(word) == 3 && strstr("mon tue wed thu fri sat sun", word));
+    }
+    return true;
+}
+
+static bool take_date_or_clock(const char **at, time_parts *parts)
+{
+    int64_t n = take_time_number(at);
+    if (**at == ':' && !parts->has_clock) {
+        parts->has_clock = true;
+        return n <= 24 && take_clock(at, n, &parts->clock_s) > 0;
+    }
+    if (parts->n_fields == 3)
+        return false;
+    if (parts->n_fields == 0)
+        parts->mark = **at;
+    parts->fields[parts->n_fields++] = n;
+    return true;
+}
+
+static bool split_time(const char *at, time_parts *parts)
+{
+    bool good = true;
+    while (good && *at) {
+        if (g_ascii_isdigit(*at))
+            good = take_date_or_clock(&at, parts);
+        else if (g_ascii_isalpha(*at))
+            good = take_time_word(&at, parts);
+        else if ((*at == '+' || *at == '-') && parts->has_clock && parts->n_fields > 0)
+            good = take_utc_offset(&at, parts);
+        else
+            at++;
+    }
+    return good;
+}
+
+/* Which of the three numbers of a date comes first: 'd', 'm' or 'y'? */
+static char first_date_field(sim_notation *notation, const time_parts *parts, const char *cell)
+{
+    const int64_t *f = parts->fields;
+    sim_convention *order = &notation->date_order;
+    if (f[0] > 31)
+        return 'y';
+    if (order->value)
+        return order->value;
+    /* 26-03-04 may also begin with the year, and no country writes 12.31.2026. */
+    bool may_be_year = parts->mark == '-' && f[2] < 100;
+    if (parts->mark == '.' || (!may_be_year && f[0] == f[1]))
+        return 'd';
+    if (!may_be_year && (f[0] > 12) != (f[1] > 12) && f[1] <= 31)
+        return order->value = f[0] > 12 ? 'd' : 'm';
+    sim_convention_doubt(notation, order, cell);
+    return 'd';
+}
+
+/* Days since 1970, or -1. */
+static int64_t days_of_date(sim_notation *notation, const time_parts *parts, const char *cell)
+{
+    const int64_t *f = parts->fields;
+    if (parts->n_fields != (parts->month ? 2 : 3))
+        return -1;
+    int64_t year = f[f[0] > 31 ? 0 : 1], month = parts->month, day = f[f[0] > 31 ? 1 : 0];
+    if (!parts->month) {
+        char first = first_date_field(notation, parts, cell);
+        year = f[first == 'y' ? 0 : 2];
+        month = f[first == 'm' ? 0 : 1];
+        day = f[first == 'd' ? 0 : first == 'm' ? 1 : 2];
+    }
+    year += year < 70 ? 2000 : year < 100 ? 1900 : 0;
+    if (year < 1970 || year > 9999 || month > 12 || day > 31 ||
+        !g_date_valid_dmy((GDateDay)day, (GDateMonth)month, (GDateYear)year))
+        return -1;
+    GDate date;
+    g_date_clear(&date, 1);
+    g_date_set_dmy(&date, (GDateDay)day, (GDateMonth)month, (GDateYear)year);
+    return (int64_t)g_date_get_julian(&date) - JULIAN_DAY_OF_1970;
+}
+
+static void note_utc_offset(sim_notation *notation, int32_t offset_s)
+{
+    notation->offset_s = notation->has_offset ? notation->offset_s : offset_s;
+    notation->has_offset = true;
+}
+
+static sim_cell_state written_time(sim_notation *notation, const char *cell, double *seconds)
+{
+    time_parts parts = {0};
+    if (!split_time(cell, &parts))
+        return SIM_CELL_BAD;
+    bool is_clock_only = parts.has_clock && parts.n_fields == 0;
+    int64_t days = is_clock_only ? 0 : days_of_date(notation, &parts, cell);
+    if (days < 0)
+        return SIM_CELL_BAD;
+    notation->has_clock |= parts.has_clock;
+    *seconds = (double)(days * DAY_S) + parts.clock_s;
+    if (parts.has_offset) {
+        note_utc_offset(notation, parts.offset_s);
+        *seconds -= parts.offset_s;
+    } else if (notation->zone && !is_clock_only) {
+        gint64 local = (gint64)*seconds;
+        int interval = g_time_zone_adjust_time(notation->zone, G_TIME_TYPE_STANDARD, &local);
+        *seconds -= g_time_zone_get_offset(notation->zone, interval);
+    }
+    return SIM_CELL_VALUE;
+}
+
+/* The unit of a Unix time follows from its size: no other reading lies between 1989 and 2106. */
+static double unix_time_unit(double number)
+{
+    static const double units[] = {1, 1e-3, 1e-6, 1e-9};
+    for (size_t i = 0; i < G_N_ELEMENTS(units); i++)
+        if (number * units[i] >= SIM_FIRST_UNIX_TIME && number * units[i] <= UINT32_MAX)
+            return units[i];
+    return 0;
+}
+
+static sim_cell_state numeric_time(sim_notation *notation, double number, double unit,
+                                   double *seconds)
+{
+    if (unit == 0 && !notation->is_relative)
+        unit = unix_time_unit(number);
+    if (unit == 0)
+        unit = notation->units[SIM_DIMENSION_TIME];
+    if (unit == 0)
+        return SIM_CELL_NO_UNIT;
+    *seconds = number * unit;
+    notation->has_clock = true;
+    if (*seconds >= SIM_FIRST_UNIX_TIME)
+        note_utc_offset(notation, 0);
+    else if (*seconds > 0 && !notation->has_offset)
+        notation->is_relative = true;
+    return SIM_CELL_VALUE;
+}
+
+sim_cell_state sim_cell_time(sim_notation *notation, const char *cell, double unit,
+                             double *seconds)
+{
+    /* MySQL writes a date of zeros for a time that is not set. */
+    if (sim_cell_is_empty(cell) || g_str_has_prefix(cell, "0000-00-00"))
+        return SIM_CELL_EMPTY;
+    double number;
+    bool is_number = cell[strspn(cell, "0123456789.,eE+")] == '\0' &&
+                     sim_cell_quantity(notation, cell, SIM_DIMENSION_TIME, 1, &number) ==
+                         SIM_CELL_VALUE;
+    sim_cell_state state = is_number ? numeric_time(notation, number, unit, seconds)
+                                     : written_time(notation, cell, seconds);
+    /* A spreadsheet shortens 1772654400000 to 1.77265E+12, which is hours off. */
+    const char *exponent = is_number ? strpbrk(cell, "eE") : NULL;
+    if (exponent && exponent - cell < 10 && number >= SIM_FIRST_UNIX_TIME)
+        return SIM_CELL_BAD;
+    return state == SIM_CELL_VALUE && (*seconds < 0 || *seconds > UINT32_MAX) ? SIM_CELL_BAD
+                                                                              : state;
+}
+
+sim_cell_state sim_cell_duration(sim_notation *notation, const char *cell, double unit,
+                                 double *seconds)
+{
+    if (!strchr(cell, ':'))
+        return sim_cell_quantity(notation, cell, SIM_DIMENSION_TIME, unit, seconds);
+    int64_t days = 0, hours = take_time_number(&cell);
+    if (g_str_has_prefix(cell, " day")) {
+        cell += strcspn(cell, "0123456789");
+        days = hours;
+        hours = take_time_number(&cell);
+    }
+    /* 1:30 is refused: it may be hours or minutes. */
+    if (take_clock(&cell, hours, seconds) != 2 || *cell)
+        return SIM_CELL_BAD;
+    *seconds += (double)days * DAY_S;
+    return SIM_CELL_VALUE;
+}
