@@ -14,7 +14,7 @@
 #include "sim/runs/modes.h"
 
 /* Processor time of one run, of which a plan needs dozens. */
-static const double SLOW_S = 60, IMPRACTICAL_S = 600;
+static const double QUICK_S = 10, SLOW_S = 60, IMPRACTICAL_S = 600;
 
 typedef struct method_choice {
     sim_plan_method *method;
@@ -100,7 +100,7 @@ static bool some_policy_samples(const method_choice *c)
 static bool sample_saves_time(const method_choice *c)
 {
     const double sample_s = run_seconds(c, NULL, SIM_PLAN_ENLARGEMENT);
-    return sim_is_fluid(c->own) || sample_s > SLOW_S || sample_s < run_seconds(c, NULL, 0) / 2;
+    return sim_is_fluid(c->own) || sample_s > QUICK_S || sample_s < run_seconds(c, NULL, 0) / 2;
 }
 
 static bool chooses_sample(const method_choice *c)
@@ -148,7 +148,7 @@ static void choose_modes(const method_choice *c)
     const char *step = c->wishes->step;
     const double packets_s = run_seconds(c, SIM_PACKET_LEVEL,
                                          m->samples ? SIM_PLAN_ENLARGEMENT : 0);
-    m->is_beyond_packets = packets_s > (m->samples ? SLOW_S : IMPRACTICAL_S);
+    m->is_beyond_packets = packets_s > (m->samples ? QUICK_S : IMPRACTICAL_S);
     if (step && !m->is_beyond_packets) {
         m->rough_steps = mode_overrides_of(c, step);
         m->final_steps = sim_is_fluid(c->own) ? mode_overrides_of(c, SIM_PACKET_LEVEL) : NULL;
