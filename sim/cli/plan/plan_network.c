@@ -11,6 +11,7 @@
 #include "models/config/config_sites.h"
 #include "models/config/demand.h"
 #include "models/config/start.h"
+#include "models/config/server.h"
 #include "models/mobility/mobility.h"
 #include "models/traffic/traffic.h"
 #include "sim/cli/plan/plan_failures.h"
@@ -28,8 +29,10 @@ const char *sim_plan_rate_text(double bps)
 
 /* ---- reading a configuration ---------------------------------------------------------------- */
 
-static double agent_capacity_bps(const model_agent_settings *agent)
+static double agent_capacity_bps(const model_settings *s, const model_agent_settings *agent)
 {
+    if (agent->own.capacity_pps > 0)
+        return (double)model_settings_server(s, &agent->own).capacity_bps;
     return agent->own.capacity_bps > 0 ? (double)agent->own.capacity_bps : INFINITY;
 }
 
@@ -39,7 +42,7 @@ static char *describe_capacities(const model_settings *s)
     g_autoptr(GHashTable) counts = g_hash_table_new(g_str_hash, g_str_equal);
     for (uint32_t i = 0; i < s->n_agents; i++) {
         const char *site = sim_plan_site_of(s, i);
-        char *text = g_strconcat(sim_plan_rate_text(agent_capacity_bps(&s->agents[i])),
+        char *text = g_strconcat(sim_plan_rate_text(agent_capacity_bps(s, &s->agents[i])),
                                  site ? " at " : NULL, site, NULL);
         guint n = GPOINTER_TO_UINT(g_hash_table_lookup(counts, text));
         g_hash_table_insert(counts, text, GUINT_TO_POINTER(n + 1));
@@ -104,7 +107,7 @@ static void read_network_agents(sim_plan_network *n, const model_settings *s,
         if (!model_agent_in_service(&s->agents[i], at_ns))
             continue;
         n->in_service++;
-        n->capacity_bps += agent_capacity_bps(&s->agents[i]);
+        n->capacity_bps += agent_capacity_bps(s, &s->agents[i]);
     }
     n->agents = s->n_agents;
     n->kinds = g_string_free(kinds, FALSE);
@@ -241,6 +244,7 @@ char *sim_plan_no_effect(const char *key, const sim_plan_network *a, const sim_p
         return g_strdup_printf("the number of agents stays %u", a->agents);
     if (g_regex_match_simple("^(home-agents|site .*)\\.(capacity(-packets)?|per-packet|"
                              "max-bindings)$|"
+                             "^(home-agents|site .*)\\.capacity-packets$|"
                              "^home-agents\\.(queue-limit(-bytes)?|preference|legacy)$",
                              key, 0, 0) && strcmp(a->kinds, b->kinds) == 0)
         return g_strdup("each agent has a value of its own, from [home-agent NAME] or [site NAME]");
