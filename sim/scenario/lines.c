@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "sim/engine/config.h"
 #include "sim/engine/file.h"
@@ -272,13 +273,8 @@ static void read_text(line_reader *r, GString *text)
     }
 }
 
-sim_lines *sim_lines_read(const char *file, GPtrArray *errors)
+static sim_lines *read_file_lines(const char *file, GPtrArray *errors)
 {
-    if (g_regex_match_simple("\\.[ct]sv(\\.gz)?$", file, G_REGEX_CASELESS | G_REGEX_RAW, 0)) {
-        sim_lines_error(errors, SIM_ERROR_BAD, file, 0, "is not a scenario. To fit one to measured "
-                        "sessions or throughput: mip6sim new FILE.ini --from %s", file);
-        return NULL;
-    }
     g_autoptr(GString) text = slurp(file, errors);
     if (!text || !to_utf8(text, file, errors) || !check_utf8(text, file, errors))
         return NULL;
@@ -296,6 +292,23 @@ sim_lines *sim_lines_read(const char *file, GPtrArray *errors)
     out->line = (sim_line *)(void *)g_array_free(r.found, FALSE);
     g_hash_table_destroy(r.seen);
     return out;
+}
+
+/* A scenario may have any name. A CSV file in which nothing parses gets one hint instead of an
+ * error for each of its rows. */
+sim_lines *sim_lines_read(const char *file, GPtrArray *errors)
+{
+    const guint before = errors->len;
+    sim_lines *lines = read_file_lines(file, errors);
+    if (errors->len == before || (lines && (lines->n > 0 || lines->include)) ||
+        !g_regex_match_simple("\\.[ct]sv(\\.gz)?$", file, G_REGEX_CASELESS | G_REGEX_RAW, 0) ||
+        access(file, R_OK) != 0)
+        return lines;
+    sim_lines_free(lines);
+    g_ptr_array_set_size(errors, (gint)before);
+    sim_lines_error(errors, SIM_ERROR_BAD, file, 0, "is not a scenario. To fit one to measured "
+                    "sessions or throughput: mip6sim new FILE.ini --from %s", file);
+    return NULL;
 }
 
 void sim_lines_free(sim_lines *lines)
