@@ -7,6 +7,7 @@
 #include "analysis/base/fluid_label.h"
 #include "analysis/base/format.h"
 #include "sim/cli/plan/plan_answer.h"
+#include "sim/cli/plan/plan_judge.h"
 #include "sim/cli/plan/plan_output.h"
 
 static bool is_about_equal(double a, double b)
@@ -91,7 +92,44 @@ static void add_agent_assumptions(const sim_plan_answer *a, GPtrArray *lines)
     }
 }
 
-/* Says which mode gave the answer. After --step, puts the answers of both modes side by side. */
+/* The required metrics in both modes, for each value that both have tried with the same failure. */
+static void put_both_means(const sim_plan_question *q, const sim_plan_policy *fluid,
+                           const sim_plan_policy *packets, GString *out)
+{
+    g_autoptr(GPtrArray) tried = sim_plan_tried(packets), metrics = sim_plan_required_metrics(q);
+    ANALYSIS_EACH(const sim_plan_try, t, tried) {
+        const sim_plan_try *u = sim_plan_find(fluid, t->index);
+        if (!u || g_strcmp0(u->failure->name, t->failure->name) != 0)
+            continue;
+        for (char **name = (char **)metrics->pdata; *name; name++) {
+            const analysis_metric_row *row = analysis_metric_row_find(*name);
+            const double x = sim_plan_mean(u, *name), y = sim_plan_mean(t, *name);
+            if (isnan(x) || isnan(y))
+                continue;
+            g_string_append_printf(out, " With %s, %s is %s in fluid mode and %s packet-level.",
+                                   t->value, *name, analysis_value_text(row->unit, x),
+                                   analysis_value_text(row->unit, y));
+        }
+    }
+}
+
+/* Puts the answers of both modes side by side, and says whether that of fluid mode holds. */
+static char *both_modes_text(const sim_plan_question *q, const sim_plan_policy *fluid,
+                             const sim_plan_policy *packets)
+{
+    const sim_range *x = &fluid->asked, *y = &packets->asked;
+    const bool holds = x->found == y->found &&
+                       (!x->found || (x->first == y->first && x->last == y->last));
+    g_autofree char *first = sim_plan_short(q, fluid), *second = sim_plan_short(q, packets);
+    GString *out = g_string_new(NULL);
+    g_string_printf(out, "%s: the search in fluid mode gave %s; packet-level runs, which decide, "
+                    "give %s. The fluid-mode answer %s.", packets->name, first, second,
+                    holds ? "holds" : "does not hold");
+    put_both_means(q, fluid, packets, out);
+    return g_string_free(out, FALSE);
+}
+
+/* Says which mode gave the answer. */
 static void add_mode_assumption(const sim_plan_answer *a, const sim_plan_try *any,
                                 analysis_results *results, GPtrArray *lines)
 {
@@ -101,14 +139,9 @@ static void add_mode_assumption(const sim_plan_answer *a, const sim_plan_try *an
         g_ptr_array_add(lines, g_strdup_printf("Simulated in %s. %s", label,
             method->is_beyond_packets ? "`mip6sim compare --check-fluid` tests that at lower rates."
                                       : "--step confirms the answer packet-level."));
-    for (guint i = 0; method->rough_steps && i < a->policies->len; i++) {
-        const sim_plan_policy *p = a->policies->pdata[i];
-        g_autofree char *fluid = sim_plan_short(a->question, a->rough->policies->pdata[i]);
-        g_autofree char *packets = sim_plan_short(a->question, p);
-        g_ptr_array_add(lines, g_strdup_printf("%s: the search in fluid mode gave %s; packet-level "
-                                               "runs, which decide, give %s.", p->name, fluid,
-                                               packets));
-    }
+    for (guint i = 0; method->rough_steps && i < a->policies->len; i++)
+        g_ptr_array_add(lines, both_modes_text(a->question, a->rough->policies->pdata[i],
+                                               a->policies->pdata[i]));
 }
 
 /* Says which samples gave the answer, and what each of them gave where they left doubt. */

@@ -64,6 +64,12 @@ double sim_plan_largest(const sim_plan_try *t, const char *metric)
     return values && values->x->len > 0 ? largest_of(values->x) : NAN;
 }
 
+double sim_plan_mean(const sim_plan_try *t, const char *metric)
+{
+    const run_values *values = t->values ? g_hash_table_lookup(t->values, metric) : NULL;
+    return values && values->x->len > 0 ? values_mean_of(values->x) : NAN;
+}
+
 /* ---- verdicts ------------------------------------------------------------------------------- */
 
 /* mean / limit for `<`, limit / mean for `>`. NOTHING avoids a division by 0. */

@@ -14,6 +14,8 @@ void sim_plan_judge(const sim_plan_policy *policy, analysis_results *results);
 
 /* The largest value of a required metric in the runs of this try; NAN if none is known. */
 double sim_plan_largest(const sim_plan_try *t, const char *metric);
+/* The same for the mean. It needs no results file. */
+double sim_plan_mean(const sim_plan_try *t, const char *metric);
 /* Do the runs of this try fail a requirement on loss? */
 bool sim_plan_loses(const sim_plan_policy *policy, analysis_results *results,
                     const sim_plan_try *t);
