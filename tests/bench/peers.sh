@@ -61,12 +61,12 @@ hold() {
 # Links take 17.02 ms on both sides; what is more is the agent's queue, and has to be the same.
 LINKS_MS=17.02
 
-# ns-3's figures of the small network count twice: beside ours by packets, and in steps of 1 s.
-ways() { echo "$1"; [ "$1" != '1 x 100' ] || echo "$1 in steps"; }
+# ns-3's figures of the small network count twice: beside ours packet-level and in fluid mode.
+ways() { echo "$1"; [ "$1" != '1 x 100' ] || echo "$1, fluid mode"; }
 # add_path SHAPE SIDE PACKETS DELAY_MS PACKETS_A_SECOND
 add_path() {
     local is='equal 0.02' waits='equal 0.15'
-    [[ $1 != *steps ]] || is='near 0.05' waits='near 0.15'
+    [[ $1 != *'fluid mode' ]] || is='near 0.05' waits='near 0.15'
     record "$is" "$1, delivered" packets "$2" "$3"
     record "$waits" "$1, delay at the agent" us "$2" "$(calculate "($4 - $LINKS_MS) * 1000")"
     record rate "$1" 'packets a second' "$2" "$5"
@@ -90,8 +90,9 @@ path() {
     local network=("--agents=$agents" "--nodes=$nodes" "--seconds=$seconds")
     "$mip6sim" bench path --repeats 1 --seconds "$seconds" --seed "$seed" --json > "$file"
     ways "$shape" | while read -r way; do
-        add_path "$way" mip6sim "$(ours "$file" "$way, delivered" packets)" \
-            "$(ours "$file" "$way, mean delay" ms)" "$(ours "$file" "$way, delivered" packets/s)"
+        row=${way/, fluid mode/ in steps}       # former wording, kept in JSON
+        add_path "$way" mip6sim "$(ours "$file" "$row, delivered" packets)" \
+            "$(ours "$file" "$row, mean delay" ms)" "$(ours "$file" "$row, delivered" packets/s)"
     done
     path_ns3 "$shape" 'ns-3 plain' "$seed" "${network[@]}"
     path_ns3 "$shape" 'ns-3 tuned' "$seed" "${network[@]}" --tuned
