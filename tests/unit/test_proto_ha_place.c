@@ -147,3 +147,21 @@ Test(proto_ha_place, a_dropped_advertisement_is_sent_again_under_fair_alone)
     cr_assert_eq(advertisements_after_a_drop("fair"), 1);
     cr_assert_eq(advertisements_after_a_drop("hybrid"), 0);
 }
+
+/* Returns the number of solicitations that an agent sends when it starts. */
+static size_t solicitations_at_start(const char *name)
+{
+    h_world *w = h_new(1, name, MIP6_PROFILE_SAFE);
+    h_boot(w);
+    h_wait(w, 5 * H_S);
+    size_t n = h_count(w, 0, MIP6_MSG_RS);
+    h_free_world(w);
+    return n;
+}
+
+Test(proto_ha_place, an_agent_solicits_at_its_start_only_if_the_policy_holds_an_election)
+{
+    cr_assert_eq(solicitations_at_start("assign"), 1);
+    cr_assert_eq(solicitations_at_start("fair"), 0);
+    cr_assert_eq(solicitations_at_start("static-dhaad"), 0);
+}
