@@ -10,7 +10,7 @@
 /* The header and the first time must be among so many rows. */
 enum { HEAD_ROWS = 100 };
 
-#define AMOUNT "(bytes|octets|volume|data|traffic)?"
+#define AMOUNT "(total|bytes?|octets|volume|data|traffic)*"
 #define INSTANT "(time|at|date|datetime|timestamp|ts|unix|epoch|utc|local)*"
 
 /* The patterns are for titles in lower case, with only their letters and digits. */
@@ -28,12 +28,13 @@ static const struct {
                                "node|device|interface|if|field|measurement)(name|id)?|name|label|"
                                "direction"},
     [SIM_ROLE_RATE] = {"rate", "value"},
-    [SIM_ROLE_DATE] = {NULL, "date|day|datum|fecha"},
+    [SIM_ROLE_DATE] = {"date", "date|day|datum|fecha"},
+    [SIM_ROLE_END_DATE] = {NULL, "(stop|end)day"},
     [SIM_ROLE_UPDATE] = {NULL, "(acct|last)?update" INSTANT},
-    [SIM_ROLE_BYTES_IN] = {NULL, "(acct|stats)?" AMOUNT "(in(put)?|up(load|link)?|ul|rx|received)"
-                                 AMOUNT "(64)?"},
-    [SIM_ROLE_BYTES_OUT] = {NULL, "(acct|stats)?" AMOUNT "(out(put)?|down(load|link)?|dl|tx|sent)"
-                                  AMOUNT "(64)?"},
+    [SIM_ROLE_BYTES_IN] = {NULL, "(acct|stats)?" AMOUNT "(in(put|bound)?|up(load(ed)?|link)?|ul|rx|"
+                                 "received|rcvd?)" AMOUNT "(64)?"},
+    [SIM_ROLE_BYTES_OUT] = {NULL, "(acct|stats)?" AMOUNT "(out(put|bound)?|down(load(ed)?|link)?|"
+                                  "dl|tx|sent|transmitted|xmt)" AMOUNT "(64)?"},
     [SIM_ROLE_GIGAWORDS_IN] = {NULL, "(acct)?inputgigawords"},
     [SIM_ROLE_GIGAWORDS_OUT] = {NULL, "(acct)?outputgigawords"},
     [SIM_ROLE_SESSION_ID] = {NULL, "(acct)?sessionid"},
@@ -90,6 +91,9 @@ static sim_role role_of_title(const header_search *search, const char *title)
     for (sim_role role = SIM_ROLE_START; role < SIM_ROLES; role++) {
         g_autofree char *rest = NULL;
         sim_unit_in_title(title, dimension_of_role(role), &rest);
+        /* A remark on a time, as in "Start (CET)", does not change its meaning. */
+        if (role == SIM_ROLE_START || role == SIM_ROLE_END || role == SIM_ROLE_TIME)
+            rest[strcspn(rest, "([")] = '\0';
         if (title_matches(search->patterns[role], title) ||
             title_matches(search->patterns[role], rest))
             return role;
@@ -103,7 +107,7 @@ static double unit_of_column(const sim_column *column)
     double unit = sim_unit_in_title(column->title, dimension, NULL);
     /* RFC 2866, OpenVPN and ocserv define these in seconds and bytes. */
     const char *defined = dimension == SIM_DIMENSION_VOLUME
-        ? "(?<!kilo|mega|giga|[kmg])bytes|octets"
+        ? "(?<!kilo|mega|giga|[kmg]|[kmg]i)(byte|octet)"
         : "^(acct.?session.?time|time_duration|stats_duration)$";
     return unit > 0 ? unit : g_regex_match_simple(defined, column->title, G_REGEX_CASELESS, 0);
 }
@@ -112,9 +116,12 @@ static bool names_column(const sim_named_column *named, const sim_column *column
                          bool by_number)
 {
     guint64 number;
-    if (by_number && g_ascii_string_to_unsigned(named->title, 10, 1, G_MAXINT, &number, NULL))
+    const bool is_number = g_ascii_string_to_unsigned(named->title, 10, 1, G_MAXINT, &number, NULL);
+    if (by_number && is_number)
         return number == i + 1;
-    return g_ascii_strcasecmp(named->title, column->title) == 0;
+    /* Only series have numbers as titles. A row of data must not be taken for the header. */
+    return (!is_number || named->role == SIM_ROLE_RATE) &&
+           g_ascii_strcasecmp(named->title, column->title) == 0;
 }
 
 /* A role that the user gives to a column is taken from those that were recognised. */
@@ -125,28 +132,42 @@ static void apply_named_columns(sim_columns *columns, GArray *named, bool by_num
         sim_column *column = sim_column_at(columns, (int)i);
         ANALYSIS_EACH_IN(const sim_named_column, name, named)
             if (names_column(name, column, i, by_number)) {
-                column->role = name->role;
+                /* A known direction is kept, since its gigawords belong to it. */
+                if (name->role != SIM_ROLE_BYTES || !sim_role_counts_bytes(column->role))
+                    column->role = name->role;
                 column->is_named = is_taken[name->role] = true;
             }
     }
     is_taken[SIM_ROLE_BYTES_IN] = is_taken[SIM_ROLE_BYTES_OUT] = is_taken[SIM_ROLE_BYTES];
     is_taken[SIM_ROLE_START] |= is_taken[SIM_ROLE_TIME];
     is_taken[SIM_ROLE_END] |= is_taken[SIM_ROLE_TIME];
+    is_taken[SIM_ROLE_DURATION] |= is_taken[SIM_ROLE_TIME];
     ANALYSIS_EACH_IN(sim_column, column, columns->all)
         if (!column->is_named && is_taken[column->role])
             column->role = SIM_ROLE_NONE;
 }
 
 /* Titles such as `start_date` and `start_time` name two halves of one time. */
+static void mark_date_column(sim_columns *columns, sim_role role, sim_role date_role)
+{
+    sim_column *date = NULL;
+    int n = 0;
+    ANALYSIS_EACH_IN(sim_column, column, columns->all) {
+        n += column->role == role;
+        if (column->role == role && g_regex_match_simple("date(?!.?time)", column->title,
+                                                         G_REGEX_CASELESS, 0))
+            date = column;
+    }
+    if (date && n > 1)
+        date->role = date_role;
+}
+
 static void index_column_roles(sim_columns *columns)
 {
     for (sim_role role = 0; role < SIM_ROLES; role++)
         columns->first[role] = -1;
     for (int i = (int)columns->all->len - 1; i >= 0; i--) {
         sim_column *column = sim_column_at(columns, i);
-        if (column->role == SIM_ROLE_START && sim_columns_have(columns, SIM_ROLE_START) &&
-            g_regex_match_simple("date$", column->title, G_REGEX_CASELESS, 0))
-            column->role = SIM_ROLE_DATE;
         column->unit = unit_of_column(column);
         columns->first[column->role] = i;
     }
@@ -172,6 +193,8 @@ static sim_columns *columns_of_row(const header_search *search, const sim_row *r
         column.role = role_of_title(search, column.title);
         g_array_append_val(columns->all, column);
     }
+    mark_date_column(columns, SIM_ROLE_START, SIM_ROLE_DATE);
+    mark_date_column(columns, SIM_ROLE_END, SIM_ROLE_END_DATE);
     apply_named_columns(columns, search->named, by_number);
     index_column_roles(columns);
     return columns;

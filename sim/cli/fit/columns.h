@@ -15,8 +15,9 @@ typedef enum sim_role {
     SIM_ROLE_TIME,
     SIM_ROLE_NAME,              /* several columns are joined to the name of a series */
     SIM_ROLE_RATE,
-    /* These are only recognised by their titles. */
     SIM_ROLE_DATE,              /* beside a column with the time of day */
+    /* These are only recognised by their titles. */
+    SIM_ROLE_END_DATE,
     SIM_ROLE_UPDATE,
     SIM_ROLE_BYTES_IN,
     SIM_ROLE_BYTES_OUT,

@@ -55,15 +55,12 @@ static void report_busy_hour(const demand_fit *fit, sim_period period, const sim
 
 /* ---- series --------------------------------------------------------------------------------- */
 
-static bool check_series_samples(const demand_fit *fit, GError **error)
+static void check_series_samples(const demand_fit *fit)
 {
     const sim_throughputs *series = fit->data->series;
     int64_t most_samples = 0, missing = 0;
     bool all_rise = true;
     ANALYSIS_EACH(const sim_throughput, one, series->all) {
-        if (one->repeated_times > one->samples / 4)
-            return sim_fit_fail(error, "new: `%s` has several values for one time: add --column "
-                                "name=TITLE for each column that tells them apart", one->title);
         all_rise &= one->falls <= one->rises / 100;
         most_samples = MAX(most_samples, one->rises > 0 ? one->samples : 0);
         missing += isnan(one->mean_bps) != 0;
@@ -78,7 +75,6 @@ static bool check_series_samples(const demand_fit *fit, GError **error)
     if (missing > 0)
         sim_fit_warn(fit->texts, "%" G_GINT64_FORMAT " of %u series have no sample in the busy "
                      "hour, and count as idle", missing, series->all->len);
-    return true;
 }
 
 static void report_series_level(const demand_fit *fit)
@@ -140,7 +136,8 @@ static bool fit_series_level(demand_fit *fit, GError **error)
     if (!sim_throughputs_hour(series, &choice, &fit->series_period))
         return fail_without_traffic(
             fit, (sim_period){series->first_s, series->last_s - series->first_s}, clock, error);
-    if (!check_series_samples(fit, error) || !group_series(fit, error))
+    check_series_samples(fit);
+    if (!group_series(fit, error))
         return false;
     report_busy_hour(fit, fit->series_period, clock);
     report_series_level(fit);

@@ -10,10 +10,11 @@
 
 /* The files of one shape. They are reported together, since copies may lie in different files. */
 typedef struct shape_files {
-    GString *names, *columns;
+    GString *columns;
     sim_tally tally;
-    const char *first_file[SIM_SKIPS];  /* kept until the program ends */
+    int first_file[SIM_SKIPS];  /* among all files, from 1 */
     int n;
+    bool lacks_date, lacks_direction;
 } shape_files;
 
 void sim_measurements_free(sim_measurements *data)
@@ -81,7 +82,7 @@ static bool parse_column_options(const sim_fit_request *request, GArray *named, 
         sim_named_column column;
         if (!sim_named_column_parse(*text, &column))
             return sim_fit_fail(error, "--column: expected ROLE=TITLE, with the role start, end, "
-                                "duration, bytes, time, name or rate, found `%s`", *text);
+                                "duration, bytes, time, date, name or rate, found `%s`", *text);
         g_array_append_val(named, column);
     }
     return true;
@@ -89,40 +90,52 @@ static bool parse_column_options(const sim_fit_request *request, GArray *named, 
 
 /* ---- the report ----------------------------------------------------------------------------- */
 
-/* The report goes into the scenario, so it must not show a folder or an address. */
-static const char *public_file_name(const char *path)
-{
-    g_autofree char *name = g_filename_display_basename(path);
-    g_autofree char *stem = g_strdup(name);
-    for (int i = 0; i < 2 && g_regex_match_simple("\\.[a-z]{2,3}$", stem, G_REGEX_CASELESS, 0); i++)
-        *strrchr(stem, '.') = '\0';
-    return strcmp(path, "-") == 0 ? "standard input"
-         : sim_text_has_address(stem) ? "a file" : analysis_print("%s", name);
-}
-
+/* The report goes into the scenario. Any name of a file, and any title that is not one of the known
+ * ones, may be private, so these are given by number. */
 static void describe_session_columns(const sim_columns *columns, GString *out)
 {
     g_string_truncate(out, 0);
-    ANALYSIS_EACH_IN(const sim_column, column, columns->all) {
+    for (int i = 0; i < (int)columns->all->len; i++) {
+        const sim_column *column = sim_column_at(columns, i);
         const sim_role role = column->role;
         const char *meaning = sim_role_counts_bytes(role) ? "bytes"
                             : role == SIM_ROLE_START ? "start" : role == SIM_ROLE_END ? "end"
                             : role == SIM_ROLE_DURATION ? "duration" : NULL;
-        if (meaning && !sim_text_has_address(column->title))
-            g_string_append_printf(out, "%s%s = %s", out->len ? ", " : "", meaning, column->title);
+        if (!meaning || (!sim_role_counts_bytes(role) && i != columns->first[role]))
+            continue;
+        g_string_append_printf(out, "%s%s = ", out->len ? ", " : "", meaning);
+        if (column->is_named || (!sim_role_counts_bytes(role) && strpbrk(column->title, "([")))
+            g_string_append_printf(out, "column %d", i + 1);
+        else
+            g_string_append(out, column->title);
     }
 }
 
-static void add_shape_file(shape_files *files, const char *path, const sim_source *source)
+static bool has_one_direction(const sim_columns *columns)
 {
-    const char *name = public_file_name(path);
-    g_string_append_printf(files->names, "%s%s", files->n++ ? ", " : "", name);
+    int n = 0;
+    bool is_direction = false;
+    ANALYSIS_EACH_IN(const sim_column, column, columns->all) {
+        n += sim_role_counts_bytes(column->role);
+        is_direction |= column->role == SIM_ROLE_BYTES_IN || column->role == SIM_ROLE_BYTES_OUT;
+    }
+    return n == 1 && is_direction;
+}
+
+static void add_shape_file(shape_files *files, int number, const sim_source *source)
+{
+    files->n++;
+    files->lacks_date |= source->notation.lacks_date;
     for (sim_skip why = 0; why < SIM_SKIPS; why++) {
         if (files->tally.rows[why] == 0) {
-            files->first_file[why] = name;
+            files->first_file[why] = number;
             files->tally.first_line[why] = source->tally.first_line[why];
         }
         files->tally.rows[why] += source->tally.rows[why];
+    }
+    if (source->columns->has_sessions) {
+        describe_session_columns(source->columns, files->columns);
+        files->lacks_direction |= has_one_direction(source->columns);
     }
 }
 
@@ -130,23 +143,28 @@ static void report_shape_files(const shape_files *files, const char *label, sim_
 {
     const sim_tally *tally = &files->tally;
     const double used = (double)tally->rows[SIM_SKIP_NOT];
-    const double damaged = (double)sim_tally_rows_from(tally, SIM_SKIP_CELLS);
-    sim_fit_report(texts, label, "%s: %s rows used, %s skipped", files->names->str,
-                   analysis_format_count(used),
-                   analysis_format_count((double)sim_tally_rows_from(tally, SIM_SKIP_NOT + 1)));
+    const double lost = (double)(sim_tally_rows_from(tally, SIM_SKIP_CELLS) +
+                                 tally->rows[SIM_SKIP_NO_UPDATE]);
+    sim_fit_report(texts, label, "%s rows used, %s skipped%s", analysis_format_count(used),
+                   analysis_format_count((double)sim_tally_rows_from(tally, SIM_SKIP_NOT + 1)),
+                   files->n > 1 ? analysis_print(", in %d files", files->n) : "");
     for (sim_skip why = SIM_SKIP_NOT + 1; why < SIM_SKIPS; why++) {
+        const char *file = files->n > 1 ? analysis_print(" of file %d", files->first_file[why])
+                                        : "";
         const char *place = tally->first_line[why] == 0 ? ""
-            : analysis_print(" (first in line %" G_GINT64_FORMAT "%s%s)", tally->first_line[why],
-                             files->n > 1 ? " of " : "",
-                             files->n > 1 ? files->first_file[why] : "");
+            : analysis_print(" (first in line %" G_GINT64_FORMAT "%s)", tally->first_line[why],
+                             file);
         if (tally->rows[why] > 0)
             sim_fit_report(texts, "", "skipped: %s %s%s",
                            analysis_format_count((double)tally->rows[why]), sim_skip_text(why),
                            place);
     }
-    if (damaged > 0.05 * (used + damaged))
-        sim_fit_warn(texts, "%.0f %% of the rows of %s are unreadable, so the demand may be higher",
-                     100 * damaged / (used + damaged), files->names->str);
+    if (lost > 0.05 * (used + lost))
+        sim_fit_warn(texts, "%s: %.0f %% of the rows are unreadable or incomplete, so the demand "
+                     "may be higher", label, 100 * lost / (used + lost));
+    if (files->lacks_date)
+        sim_fit_warn(texts, "%s: times without a date all count as one day; name a column of "
+                     "dates with --column date=TITLE", label);
 }
 
 static void finish_session_files(sim_measured_sessions *sessions, shape_files *files,
@@ -159,6 +177,9 @@ static void finish_session_files(sim_measured_sessions *sessions, shape_files *f
         sim_fit_report(texts, "", "open sessions: %s, counted up to their last update",
                        analysis_format_count((double)sessions->open));
     sim_fit_report(texts, "", "%s", files->columns->str);
+    if (files->lacks_direction)
+        sim_fit_warn(texts, "the bytes are those of one direction: name the columns of both, each "
+                     "with --column bytes=TITLE");
 }
 
 static void finish_series_files(sim_throughputs *series, const shape_files *files,
@@ -173,7 +194,7 @@ static void finish_series_files(sim_throughputs *series, const shape_files *file
     if (series->ignored->len == 0)
         return;
     /* These titles may be private, so they are shown but not written into the scenario. */
-    sim_fit_report(texts, "", "columns or series left out (totals, counts, empty ones): %u",
+    sim_fit_report(texts, "", "columns or series left out (such as totals or counts): %u",
                    series->ignored->len);
     for (guint i = 0; i < MIN(series->ignored->len, MOST_NAMED); i++)
         sim_cli_note("`%s` is not added to the throughput", (char *)series->ignored->pdata[i]);
@@ -202,17 +223,13 @@ static bool read_measured_file(sim_measurements *data, sim_source *source, GErro
 static bool read_measured_files(sim_measurements *data, char **paths, const sim_notation *notation,
                                 GArray *named, sim_fit_texts *texts, GError **error)
 {
-    g_autoptr(GString) session_names = g_string_new(NULL), series_names = g_string_new(NULL);
     g_autoptr(GString) columns = g_string_new(NULL);
-    shape_files sessions = {.names = session_names, .columns = columns};
-    shape_files series = {.names = series_names};
-    for (; *paths; paths++) {
-        g_autoptr(sim_source) source = sim_source_open(*paths, notation, named, error);
+    shape_files sessions = {.columns = columns}, series = {0};
+    for (int i = 0; paths[i]; i++) {
+        g_autoptr(sim_source) source = sim_source_open(paths[i], notation, named, error);
         if (!source || !read_measured_file(data, source, error))
             return false;
-        add_shape_file(source->columns->has_sessions ? &sessions : &series, *paths, source);
-        if (source->columns->has_sessions)
-            describe_session_columns(source->columns, columns);
+        add_shape_file(source->columns->has_sessions ? &sessions : &series, i + 1, source);
     }
     ANALYSIS_EACH_IN(const sim_named_column, column, named)
         if (!column->found)

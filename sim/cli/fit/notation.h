@@ -36,6 +36,7 @@ typedef struct sim_notation {
     bool has_offset;            /* a time was in Unix seconds or had an offset from UTC */
     int32_t offset_s;           /* of the first such time */
     bool has_clock;             /* a time was more than a date */
+    bool lacks_date;            /* a time was only a time of day */
     bool is_relative;           /* a time was a number that counts from the start of the file */
 } sim_notation;
 

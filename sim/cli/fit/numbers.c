@@ -66,8 +66,8 @@ static char decimal_mark_of(sim_notation *notation, const char *digits, bool has
                *digits != '0' && !has_exponent) {
         if (notation->decimal.value)
             return notation->decimal.value;
-        /* Spreadsheets that group digits with points separate their cells with semicolons. */
-        if (mark == ',' || notation->separator == ';')
+        /* Spreadsheets that group digits with points separate cells with semicolons or tabs. */
+        if (mark == ',' || notation->separator == ';' || notation->separator == '\t')
             sim_convention_doubt(notation, &notation->decimal, cell);
         return '.';
     }

@@ -17,10 +17,14 @@ typedef struct sim_quarter {
 typedef struct sim_throughput {
     char *title;
     GHashTable *days;           /* day since 1970 -> sim_quarter[SIM_DAY_QUARTERS] */
+    int rank;                   /* see sim_title_rank */
     int file;                   /* the first one with samples of this series */
     double first_s, last_s;     /* in that file */
+    double earliest_s, latest_s;    /* in all files */
+    double earliest_bps;
+    bool is_mixed;              /* another value has the earliest time, too */
     double previous_s, previous_bps;
-    int64_t samples, rises, falls, repeated_times;
+    int64_t samples, rises, falls;
     double mean_bps, highest_bps;   /* in the busy hour; NAN without a sample */
 } sim_throughput;
 
@@ -38,7 +42,8 @@ sim_throughputs *sim_throughputs_new(void);
 void sim_throughputs_free(sim_throughputs *series);
 /* Adds a file with a column for each series, or with the name of the series in each row. */
 bool sim_throughputs_read(sim_throughputs *series, sim_source *source, GError **error);
-/* Drops series that are totals of others, or that count sessions. Call it after the last file. */
+/* Drops series that are totals or maxima of others, or no throughput. Call it after the last
+ * file. */
 void sim_throughputs_drop_totals(sim_throughputs *series);
 
 /* Finds the hour in which the sum of all series is highest, and sets their rates in it. False if

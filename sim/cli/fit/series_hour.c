@@ -43,8 +43,26 @@ static hour_rate rate_in_quarters(const sim_throughput *series, int64_t first, i
     return rate;
 }
 
+/* The share of an hour that lies between the first sample of a series and its last. A gateway that
+ * is replaced, or renamed, would otherwise count twice in that hour. */
+static double share_present(const sim_throughputs *all, const sim_throughput *series,
+                            int64_t first_quarter)
+{
+    if (series->samples < 2 || series->latest_s == series->earliest_s)
+        return 1;
+    const double step_s = (series->latest_s - series->earliest_s) / (double)(series->samples - 1);
+    const double from_s = fmax((double)first_quarter * SIM_QUARTER_S, all->first_s);
+    const double to_s = fmin((double)(first_quarter + 4) * SIM_QUARTER_S, all->last_s + step_s);
+    /* A sample or two that are missing at an end of the file are a gap. */
+    const double begin_s = series->earliest_s - all->first_s > 2 * step_s ? series->earliest_s : 0;
+    const double end_s = all->last_s - series->latest_s > 2 * step_s ? series->latest_s + step_s
+                                                                     : to_s;
+    return to_s > from_s ? fmax(fmin(end_s, to_s) - fmax(begin_s, from_s), 0) / (to_s - from_s) : 1;
+}
+
 /* Only the days with samples are visited, since one wrong date can stretch a file over decades. */
-static void add_series_hours(const sim_throughput *series, const hour_sums *sums)
+static void add_series_hours(const sim_throughputs *all, const sim_throughput *series,
+                             const hour_sums *sums)
 {
     GHashTableIter days;
     gpointer key;
@@ -55,7 +73,8 @@ static void add_series_hours(const sim_throughput *series, const hour_sums *sums
         for (int64_t at = from; at < to; at++) {
             const hour_rate rate = rate_in_quarters(series, at, 4);
             const int64_t i = at - sums->first;
-            sums->bps[i] += rate.quarters > 0 ? (float)rate.mean_bps : 0;
+            if (rate.quarters > 0)
+                sums->bps[i] += (float)(rate.mean_bps * share_present(all, series, at));
             sums->quarters[i] = MAX(sums->quarters[i], rate.quarters);
         }
     }
@@ -71,7 +90,7 @@ static int64_t busiest_first_quarter(const sim_throughputs *series, const sim_ho
     g_autofree float *bps = g_new0(float, (gsize)n);
     g_autofree uint8_t *quarters = g_new0(uint8_t, (gsize)n);
     ANALYSIS_EACH(const sim_throughput, one, series->all)
-        add_series_hours(one, &(hour_sums){first, n, bps, quarters});
+        add_series_hours(series, one, &(hour_sums){first, n, bps, quarters});
     int usual = 0;
     for (int64_t i = 0; i < n; i++)
         usual = MAX(usual, quarters[i]);
@@ -99,9 +118,9 @@ bool sim_throughputs_hour(sim_throughputs *series, const sim_hour_choice *choice
     double sum_bps = 0;
     ANALYSIS_EACH(sim_throughput, one, series->all) {
         const hour_rate rate = rate_in_quarters(one, first, 4);
-        one->mean_bps = rate.mean_bps;
+        one->mean_bps = rate.mean_bps * share_present(series, one, first);
         one->highest_bps = rate.highest_bps;
-        sum_bps += rate.quarters > 0 ? rate.mean_bps : 0;
+        sum_bps += rate.quarters > 0 ? one->mean_bps : 0;
     }
     return sum_bps >= 1;
 }

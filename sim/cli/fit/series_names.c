@@ -10,8 +10,8 @@
 #define WORDS(list) "(?<![a-z0-9])(" list ")(?![a-z0-9])"
 
 typedef enum title_part {
-    DIRECTION, TOTAL, SESSION_COUNT, USER, ADDRESS, SITE_LABEL, LABEL_KEY, FILLER, NUMBERED_SITE,
-    SERIAL, BETWEEN_WORDS, TITLE_PARTS
+    DIRECTION, TOTAL, STATISTIC, SESSION_COUNT, OTHER_QUANTITY, USER, ADDRESS, SITE_LABEL,
+    LABEL_KEY, FILLER, NUMBERED_SITE, SERIAL, BETWEEN_WORDS, TITLE_PARTS
 } title_part;
 
 static const char *const title_patterns[TITLE_PARTS] = {
@@ -21,9 +21,14 @@ static const char *const title_patterns[TITLE_PARTS] = {
     [TOTAL] = "(?<!bytes_|bits_|octets_)"
               WORDS("totale?|sum(?! *(\\(|by))|all|overall|gesamt|summe"),
     [SESSION_COUNT] = WORDS("sessions|users|clients|connections|subscribers|peers"),
-    [USER] = "@|" WORDS("user(_?name)?|common_?name|client|peer|public_?key|subscriber|imsi") "=",
+    [STATISTIC] = WORDS("max(imum)?(?! *(\\(|by))|minimum|(?<![0-9][ -])min|peak|p9[059]|9[059]th|"
+                        "percentile|capacity|limit|threshold"),
+    [OTHER_QUANTITY] = "%|" WORDS("packets|pkts|[km]?pps|cpu|memory|latency|rtt|errors|drops|"
+                                  "discards|loss|percent"),
+    [USER] = "@|" WORDS("(user|common|client|peer|public|subscriber|customer|account|login)"
+                        "[ _-]?(name|id|key)?|cn|e-?mail|imsi|supi|msisdn") "=",
     [ADDRESS] = "[^\\s\",{}=]*(@|\\w\\.\\w|::|\\w:\\w+:\\w|\\d+([-_]\\d+){3}|"
-                "[0-9a-f]{2}(-[0-9a-f]{2}){5}|[0-9a-f]{12}|[\\w+/]{43}=)[^\\s\",{}]*",
+                "[0-9a-f]{2}(-[0-9a-f]{2}){5}|[0-9a-f]{12}|\\d{7}|[\\w+/]{43}=)[^\\s\",{}]*",
     [SITE_LABEL] = WORDS("site|location|region|pop|dc|city") "[ _]?(?:name|id)?=\"([^\"]*)\"",
     [LABEL_KEY] = "[\\w -]*=(?=\")",
     [FILLER] = WORDS("value|throughput|traffic|bandwidth|i?rate|mean|avg|bytes|bits|octets"),
@@ -47,14 +52,14 @@ static bool title_has(const char *title, title_part part)
 }
 
 bool sim_title_has_direction(const char *title) { return title_has(title, DIRECTION); }
-bool sim_title_is_total(const char *title) { return title_has(title, TOTAL); }
 bool sim_title_names_user(const char *title) { return title_has(title, USER); }
-bool sim_text_has_address(const char *text) { return title_has(text, ADDRESS); }
 
-bool sim_title_counts_sessions(const char *title)
+bool sim_title_is_other_quantity(const char *title)
 {
-    return title_has(title, SESSION_COUNT) && !title_has(title, FILLER) &&
-           !title_has(title, DIRECTION) && sim_unit_in_title(title, SIM_DIMENSION_RATE, NULL) == 0;
+    const bool counts_sessions = title_has(title, SESSION_COUNT) && !title_has(title, FILLER) &&
+                                 !title_has(title, DIRECTION);
+    return (counts_sessions || title_has(title, OTHER_QUANTITY)) &&
+           sim_unit_in_title(title, SIM_DIMENSION_RATE, NULL) == 0;
 }
 
 /* Frees the text, and returns it with a blank in place of each such part. */
@@ -79,6 +84,20 @@ static char *gateway_of_title(const char *title)
     char *rest;
     sim_unit_in_title(title, SIM_DIMENSION_RATE, &rest);
     return blank_out(blank_out(rest, DIRECTION), FILLER);
+}
+
+int sim_title_rank(const char *title)
+{
+    enum { SUBTOTAL = 1, TOTAL_OF_DIRECTION, GRAND_TOTAL, IS_STATISTIC, IS_OTHER = 8 };
+    int rank = 0;
+    if (title_has(title, TOTAL)) {
+        g_autofree char *valid = g_utf8_make_valid(title, -1);
+        g_autofree char *rest = blank_out(blank_out(gateway_of_title(valid), LABEL_KEY), TOTAL);
+        g_autofree char *words = plain_words(g_steal_pointer(&rest));
+        rank = *words ? SUBTOTAL : title_has(title, DIRECTION) ? TOTAL_OF_DIRECTION : GRAND_TOTAL;
+    }
+    return rank + (title_has(title, STATISTIC) ? IS_STATISTIC : 0) +
+           (sim_title_is_other_quantity(title) ? IS_OTHER : 0);
 }
 
 /* The words of a title that may appear in the scenario. */

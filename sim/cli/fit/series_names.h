@@ -20,11 +20,12 @@ typedef struct sim_measured_site {
 } sim_measured_site;
 
 bool sim_title_has_direction(const char *title);
-bool sim_title_is_total(const char *title);
-bool sim_title_counts_sessions(const char *title);
+/* Does the series measure something else than throughput, such as sessions, packets or CPU time? */
+bool sim_title_is_other_quantity(const char *title);
+/* 0 for a plain throughput. A series adds nothing to those of a lower rank, since it is their
+ * total, their maximum or another quantity. */
+int sim_title_rank(const char *title);
 bool sim_title_names_user(const char *title);
-/* Does the text contain an IP, MAC or e-mail address, a host name or a key? */
-bool sim_text_has_address(const char *text);
 
 /* Groups the series that have samples in the busy hour. Returns sim_measured_site, owned. */
 GPtrArray *sim_sites_of_series(const sim_throughputs *series, sim_series_kind kind);

@@ -97,7 +97,8 @@ static void choose_series_columns(series_reader *r, const sim_row *first)
         }
         if (is_text && text < 0 && role != SIM_ROLE_RATE && r->values->len == 0)
             text = i;
-        else if (role == SIM_ROLE_RATE || (!has_rate && !sim_title_counts_sessions(column->title)))
+        else if (role == SIM_ROLE_RATE ||
+                 (!has_rate && !sim_title_is_other_quantity(column->title)))
             add_value_column(r, i, titles);
         else
             g_ptr_array_add(r->all->ignored, g_strdup(column->title));
@@ -174,9 +175,12 @@ static sim_throughput *series_of_value(series_reader *r, value_column *column)
     g_string_append(r->title, column->title);
     column->series = g_hash_table_lookup(r->all->by_title, r->title->str);
     if (!column->series) {
+        const bool is_chosen = r->labels->len == 0 &&
+                               sim_column_at(r->source->columns, column->index)->is_named;
         column->series = g_new(sim_throughput, 1);
         *column->series = (sim_throughput){
             .title = g_strdup(r->title->str), .file = r->all->files, .first_s = INFINITY,
+            .rank = is_chosen ? 0 : sim_title_rank(r->title->str), .earliest_s = INFINITY,
             .days = g_hash_table_new_full(NULL, NULL, NULL, g_free)};
         g_ptr_array_add(r->all->all, column->series);
         g_hash_table_insert(r->all->by_title, column->series->title, column->series);
@@ -201,8 +205,14 @@ static void add_rate_sample(sim_throughputs *all, sim_throughput *series, double
         const double trend = (bps - series->previous_bps) * (time_s - series->previous_s);
         series->rises += trend > 0;
         series->falls += trend < 0;
-        series->repeated_times += time_s == series->previous_s && bps != series->previous_bps;
     }
+    if (time_s < series->earliest_s) {
+        series->earliest_s = time_s;
+        series->earliest_bps = bps;
+        series->is_mixed = false;
+    }
+    series->is_mixed |= time_s == series->earliest_s && bps != series->earliest_bps;
+    series->latest_s = fmax(series->latest_s, time_s);
     series->previous_s = time_s;
     series->previous_bps = bps;
 }
@@ -249,23 +259,26 @@ bool sim_throughputs_read(sim_throughputs *series, sim_source *source, GError **
         }
         g_array_unref(r.values);
     }
+    /* Rows of different gateways must not be averaged as if they were one series. */
+    ANALYSIS_EACH(const sim_throughput, one, series->all)
+        if (good && one->is_mixed)
+            return sim_delimited_fail(source->text, 0, error, "`%s` has several values for one "
+                                      "time: add --column name=TITLE for each column that tells "
+                                      "them apart, or export the times in full", one->title);
     return good;
 }
 
 void sim_throughputs_drop_totals(sim_throughputs *series)
 {
-    g_autoptr(GArray) drop = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (guint i = series->all->len; i-- > 0;) {
-        const char *title = ((const sim_throughput *)series->all->pdata[i])->title;
-        if (sim_title_is_total(title) || sim_title_counts_sessions(title))
-            g_array_append_val(drop, i);
-    }
-    if (drop->len == series->all->len)
-        return;
+    int lowest = G_MAXINT;
+    ANALYSIS_EACH(const sim_throughput, one, series->all)
+        lowest = MIN(lowest, one->rank);
     g_hash_table_remove_all(series->by_title);
-    ANALYSIS_EACH_IN(const guint, i, drop) {
-        sim_throughput *total = series->all->pdata[*i];
-        g_ptr_array_add(series->ignored, g_steal_pointer(&total->title));
-        g_ptr_array_remove_index(series->all, *i);
+    for (guint i = series->all->len; i-- > 0;) {
+        sim_throughput *one = series->all->pdata[i];
+        if (one->rank > lowest) {
+            g_ptr_array_add(series->ignored, g_steal_pointer(&one->title));
+            g_ptr_array_remove_index(series->all, i);
+        }
     }
 }

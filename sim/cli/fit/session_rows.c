@@ -67,7 +67,8 @@ static sim_skip parse_session_times(session_reader *r, GError **error)
                             &duration_s);
     if (duration != SIM_CELL_VALUE && start == SIM_CELL_VALUE && end == SIM_CELL_VALUE) {
         /* With the date in a column of its own, an earlier end is on the next day. */
-        bool is_next_day = end_s < start_s && sim_columns_have(source->columns, SIM_ROLE_DATE);
+        bool is_next_day = end_s < start_s && sim_columns_have(source->columns, SIM_ROLE_DATE) &&
+                           !sim_columns_have(source->columns, SIM_ROLE_END_DATE);
         duration_s = end_s - start_s + (is_next_day ? 86400 : 0);
     } else if (duration == SIM_CELL_NO_UNIT) {
         return ask_for_unit(r, column, "--unit s, or ms, min or h", error);
@@ -165,7 +166,7 @@ static uint32_t session_identity(const session_reader *r)
         hash = hash_more(hash, &r->session.duration_s, sizeof r->session.duration_s);
         hash = hash_more(hash, &r->session.bytes, sizeof r->session.bytes);
     }
-    return MAX(hash, 1);
+    return MAX(hash & ~1u, 2) | has_id;
 }
 
 static void keep_session_row(void *state, GError **error)
@@ -217,7 +218,7 @@ bool sim_measured_sessions_read(sim_measured_sessions *sessions, sim_source *sou
     return sim_source_read(source, &reader, &state, error);
 }
 
-/* Copies follow each other, the most complete one first. */
+/* Copies follow each other. */
 static int by_session_identity(const void *a, const void *b)
 {
     const sim_measured_session *x = a, *y = b;
@@ -225,6 +226,17 @@ static int by_session_identity(const void *a, const void *b)
          : x->start_s != y->start_s ? (x->start_s < y->start_s ? -1 : 1)
          : x->duration_s != y->duration_s ? (x->duration_s > y->duration_s ? -1 : 1)
          : (x->bytes < y->bytes) - (x->bytes > y->bytes);
+}
+
+/* A log of interim updates gives the start as the time of the record minus the duration, which
+ * varies with the delay of the record. Records that follow each other in time are not copies. */
+static bool is_session_copy(const sim_measured_session *earlier, const sim_measured_session *later)
+{
+    enum { MOST_DELAY_S = 30 };
+    const uint32_t delay_s = later->start_s - earlier->start_s;
+    return later->id != 0 && later->id == earlier->id &&
+           (delay_s == 0 ||
+            (later->id & 1 && delay_s <= MOST_DELAY_S && (float)delay_s < earlier->duration_s / 2));
 }
 
 int64_t sim_measured_sessions_drop_copies(sim_measured_sessions *sessions)
@@ -236,9 +248,10 @@ int64_t sim_measured_sessions_drop_copies(sim_measured_sessions *sessions)
         sim_measured_session *all = (sim_measured_session *)(void *)part->data;
         guint n = 0;
         for (guint k = 0; k < part->len; k++)
-            if (n == 0 || all[k].id == 0 || all[k].id != all[n - 1].id ||
-                all[k].start_s != all[n - 1].start_s)
+            if (n == 0 || !is_session_copy(&all[n - 1], &all[k]))
                 all[n++] = all[k];
+            else if (all[k].duration_s > all[n - 1].duration_s)
+                all[n - 1] = all[k];
         dropped += part->len - n;
         g_array_set_size(part, n);
     }

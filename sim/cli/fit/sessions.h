@@ -10,7 +10,7 @@
 /* Ten million of these take 160 MB. */
 typedef struct sim_measured_session {
     uint32_t start_s;
-    uint32_t id;                /* a hash of what identifies the session; 0: nothing does */
+    uint32_t id;                /* a hash of what identifies it, odd for a session id; or 0 */
     float duration_s, bytes;
 } sim_measured_session;
 

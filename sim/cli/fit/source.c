@@ -62,16 +62,19 @@ sim_cell_state sim_source_time(sim_source *source, const sim_row *row, sim_role 
     const sim_columns *columns = source->columns;
     if (!sim_columns_have(columns, role))
         return SIM_CELL_EMPTY;
+    const bool has_own_date = role == SIM_ROLE_END && sim_columns_have(columns, SIM_ROLE_END_DATE);
+    const char *date = sim_row_cell(row, columns->first[has_own_date ? SIM_ROLE_END_DATE
+                                                                     : SIM_ROLE_DATE]);
     const char *cell = sim_row_cell(row, columns->first[role]);
+    const double unit = sim_column_at(columns, columns->first[role])->unit;
+    const size_t digits = strspn(cell, "0123456789");
+    const bool is_hour = unit == 3600 && digits > 0 && !cell[digits];
     char whole[80];
-    if (sim_columns_have(columns, SIM_ROLE_DATE) && strcspn(cell, ":") <= 2 && strchr(cell, ':')) {
-        g_snprintf(whole, sizeof whole, "%s %s", sim_row_cell(row, columns->first[SIM_ROLE_DATE]),
-                   cell);
-        cell = whole;
+    if (*date && digits <= 2 && (cell[digits] == ':' || is_hour)) {
+        g_snprintf(whole, sizeof whole, "%s %s%s", date, cell, is_hour ? ":00" : "");
+        cell = strchr(date, ':') && is_hour ? date : whole;
     }
-    sim_cell_state state = sim_cell_time(&source->notation, cell,
-                                         sim_column_at(columns, columns->first[role])->unit,
-                                         seconds);
+    sim_cell_state state = sim_cell_time(&source->notation, cell, unit, seconds);
     if (state != SIM_CELL_VALUE && state != SIM_CELL_EMPTY)
         sim_source_unread(source, cell, SIM_SKIP_TIME);
     return state;
@@ -110,9 +113,9 @@ static bool check_tally(const sim_source *source, GError **error)
     g_autofree char *example = *unread ? g_strdup_printf(", such as `%s`", unread) : g_strdup("");
     return sim_delimited_fail(
         source->text, tally->first_line[worst], error,
-        "%" G_GINT64_FORMAT " of %" G_GINT64_FORMAT " rows are rows %s%s%s", tally->rows[worst],
+        "found %" G_GINT64_FORMAT " of %" G_GINT64_FORMAT " rows %s%s%s", tally->rows[worst],
         sim_tally_rows_from(tally, SIM_SKIP_NOT), sim_skip_text(worst), example,
-        worst == SIM_SKIP_TIME_UNIT ? ": add its unit, such as --unit s"
+        worst == SIM_SKIP_TIME_UNIT ? ": add its unit, such as --unit s, or save dates as text"
         : worst == SIM_SKIP_TIME ? ": expected a time such as 2026-03-04 20:15:00 or 1772655300"
         : "");
 }

@@ -1,5 +1,6 @@
 /* Dates, times of day and durations. See notation.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include <math.h>
 #include <string.h>
 
 #include "sim/cli/fit/notation.h"
@@ -12,6 +13,7 @@ typedef struct time_parts {
     int64_t fields[3];          /* the numbers of the date */
     int month;                  /* if it is given by name */
     char mark;                  /* behind the first field */
+    char half;                  /* of the day: 'a', 'p' or 0 */
     bool has_clock, has_offset;
     double clock_s;
     int32_t offset_s;
@@ -73,9 +75,9 @@ static bool take_time_word(const char **at, time_parts *parts)
     const char *month = strlen(word) == 3 ? strstr(months, word) : NULL;
     if (month && (month - months) % 3 == 0) {
         parts->month = (int)(month - months) / 3 + 1;
-    } else if (strcmp(word, "am") == 0 || strcmp(word, "pm") == 0) {
-        parts->clock_s -= parts->clock_s >= 12 * 3600 ? 12 * 3600 : 0;
-        parts->clock_s += *word == 'p' ? 12 * 3600 : 0;
+    } else if ((*word == 'a' || *word == 'p') && (!word[1] || strcmp(word + 1, "m") == 0)) {
+        /* The single letter begins "p.m." or "p. m.". */
+        parts->half = *word;
     } else if (strcmp(word, "z") == 0 || strcmp(word, "utc") == 0 || strcmp(word, "gmt") == 0) {
         parts->has_offset = true;
     } else if (!parts->has_clock) {
@@ -113,6 +115,8 @@ static bool split_time(const char *at, time_parts *parts)
         else
             at++;
     }
+    if (parts->half)
+        parts->clock_s = fmod(parts->clock_s, DAY_S / 2.0) + (parts->half == 'p' ? DAY_S / 2.0 : 0);
     return good;
 }
 
@@ -174,6 +178,7 @@ static sim_cell_state written_time(sim_notation *notation, const char *cell, dou
     if (days < 0)
         return SIM_CELL_BAD;
     notation->has_clock |= parts.has_clock;
+    notation->lacks_date |= is_clock_only;
     *seconds = (double)(days * DAY_S) + parts.clock_s;
     if (parts.has_offset) {
         note_utc_offset(notation, parts.offset_s);
