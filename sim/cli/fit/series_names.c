@@ -8,10 +8,11 @@
 #include "analysis/base/each.h"
 
 #define WORDS(list) "(?<![a-z0-9])(" list ")(?![a-z0-9])"
+#define TRAFFIC_WORDS "throughput|traffic|bandwidth|i?rate|bytes|bits|octets"
 
 typedef enum title_part {
     DIRECTION, TOTAL, STATISTIC, SESSION_COUNT, OTHER_QUANTITY, USER, ADDRESS, SITE_LABEL,
-    LABEL_KEY, FILLER, NUMBERED_SITE, SERIAL, BETWEEN_WORDS, TITLE_PARTS
+    LABEL_KEY, TRAFFIC, FILLER, NUMBERED_SITE, SERIAL, BETWEEN_WORDS, TITLE_PARTS
 } title_part;
 
 static const char *const title_patterns[TITLE_PARTS] = {
@@ -31,7 +32,8 @@ static const char *const title_patterns[TITLE_PARTS] = {
                 "[0-9a-f]{2}(-[0-9a-f]{2}){5}|[0-9a-f]{12}|\\d{7}|[\\w+/]{43}=)[^\\s\",{}]*",
     [SITE_LABEL] = WORDS("site|location|region|pop|dc|city") "[ _]?(?:name|id)?=\"([^\"]*)\"",
     [LABEL_KEY] = "[\\w -]*=(?=\")",
-    [FILLER] = WORDS("value|throughput|traffic|bandwidth|i?rate|mean|avg|bytes|bits|octets"),
+    [TRAFFIC] = WORDS(TRAFFIC_WORDS),
+    [FILLER] = WORDS("value|mean|avg|" TRAFFIC_WORDS),
     [NUMBERED_SITE] = "^(site|location|region|pop|dc|city|datacenter)$",
     [SERIAL] = "[0-9]+|" WORDS("[a-z]"),
     [BETWEEN_WORDS] = "[^a-z0-9]+",
@@ -56,7 +58,7 @@ bool sim_title_names_user(const char *title) { return title_has(title, USER); }
 
 bool sim_title_is_other_quantity(const char *title)
 {
-    const bool counts_sessions = title_has(title, SESSION_COUNT) && !title_has(title, FILLER) &&
+    const bool counts_sessions = title_has(title, SESSION_COUNT) && !title_has(title, TRAFFIC) &&
                                  !title_has(title, DIRECTION);
     return (counts_sessions || title_has(title, OTHER_QUANTITY)) &&
            sim_unit_in_title(title, SIM_DIMENSION_RATE, NULL) == 0;
@@ -76,6 +78,20 @@ static char *plain_words(char *text)
     g_autofree char *ascii = g_str_to_ascii(text, "C");
     g_free(text);
     return g_strstrip(blank_out(g_ascii_strdown(ascii, -1), BETWEEN_WORDS));
+}
+
+/* Frees the words, and returns them with the letters of the title that are not Latin. Names in
+ * other scripts have no plain words, and differ only in those letters. */
+static char *with_other_scripts(char *words, const char *title)
+{
+    GString *key = g_string_new(words);
+    g_free(words);
+    for (; *title; title = g_utf8_next_char(title)) {
+        const gunichar c = g_utf8_get_char(title);
+        if (g_unichar_isalpha(c) && g_unichar_get_script(c) != G_UNICODE_SCRIPT_LATIN)
+            g_string_append_unichar(key, c);
+    }
+    return g_string_free(key, FALSE);
 }
 
 /* The series of one gateway differ only in their directions and units. */
@@ -121,7 +137,8 @@ static char *site_key_of(const char *gateway, const char *words, sim_series_kind
         return g_match_info_fetch(label, 2);
     g_autofree char *stem = plain_words(blank_out(g_strdup(words), SERIAL));
     bool is_site = kind == SIM_SERIES_SITES || title_has(stem, NUMBERED_SITE);
-    return is_site ? plain_words(g_strdup(gateway)) : g_steal_pointer(&stem);
+    return with_other_scripts(is_site ? plain_words(g_strdup(gateway)) : g_steal_pointer(&stem),
+                              gateway);
 }
 
 static void free_measured_site(void *data)
@@ -189,7 +206,7 @@ GPtrArray *sim_sites_of_series(const sim_throughputs *series, sim_series_kind ki
             g_hash_table_insert(by_key, g_strdup(key), site);
             g_ptr_array_add(sites, site);
         }
-        g_autofree char *plain = plain_words(g_strdup(gateway));
+        g_autofree char *plain = with_other_scripts(plain_words(g_strdup(gateway)), gateway);
         g_autofree char *id = g_strconcat(key, "/", plain, NULL);
         guint number = GPOINTER_TO_UINT(g_hash_table_lookup(numbers, id));
         if (number == 0) {
