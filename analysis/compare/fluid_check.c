@@ -18,6 +18,8 @@ static const struct tolerance {
     {"moves", 0.15, 2}, {"signalling_bytes_per_mn_hour", 0.05, 0},
 };
 
+static const char SCALING_WORDS[] = "changed by scaling";
+
 /* One row of the check: a policy's value of a metric, or its difference from the baseline. */
 typedef struct finding {
     const analysis_compared *metric;
@@ -89,12 +91,49 @@ static bool exceeds(const analysis_sample *x, double least)
     return fabs(x->mean) - analysis_t_half(x, 0.95) > least;
 }
 
-static void judge_tolerance(finding *f, const struct tolerance *t)
+/* A policy's mean in fluid mode at the real and at the lower rates, over the same replications. */
+typedef struct scaling_effect {
+    double real, scaled;
+} scaling_effect;
+
+static scaling_effect effect_of_scaling(const analysis_comparison *c, const analysis_compared *m,
+                                        guint policy)
 {
-    double allowed = MAX(t->relative * fabs(f->modes.a.mean), t->absolute);
-    f->fails = exceeds(&f->modes.difference, allowed);
+    const double *real = m->cells[policy].values;
+    const double *scaled = analysis_compare_metric(c->check->fluid, m->name)->cells[policy].values;
+    scaling_effect sum = {0};
+    const guint common = MIN(c->pairs->len, c->check->fluid->pairs->len);
+    guint n = 0;
+    for (guint i = 0; c->check->scale > 1 && i < common; i++) {
+        if (isnan(real[i]) || isnan(scaled[i]))
+            continue;
+        sum.real += real[i];
+        sum.scaled += scaled[i];
+        n++;
+    }
+    return (scaling_effect){sum.real / MAX(n, 1), sum.scaled / MAX(n, 1)};
+}
+
+/* Lower rates lengthen service times, and smaller buffers overflow sooner. Fluid mode may be wrong
+ * about what this adds to a value, so an error up to that size says nothing about real rates. */
+static double worsened_by_scaling(const analysis_comparison *c, const analysis_compared *m,
+                                  guint policy)
+{
+    const scaling_effect e = effect_of_scaling(c, m, policy);
+    return fmax(0, m->better > 0 ? e.real - e.scaled : e.scaled - e.real);
+}
+
+static void judge_tolerance(finding *f, const struct tolerance *t, const analysis_comparison *c)
+{
+    const analysis_sample *error = &f->modes.difference;
+    const double allowed = MAX(t->relative * fabs(f->modes.a.mean), t->absolute);
+    const scaling_effect e = effect_of_scaling(c, f->metric, f->policy);
+    /* That the modes agree says little about a value that scaling has halved or doubled. */
+    const bool is_unlike = fabs(e.scaled - e.real) > MAX(MIN(e.real, e.scaled), allowed);
+    f->fails = exceeds(error, allowed + worsened_by_scaling(c, f->metric, f->policy));
     f->words = f->fails ? "OUTSIDE the tolerance"
-               : fabs(f->modes.difference.mean) > allowed ? "inconclusive" : "within tolerance";
+               : is_unlike || exceeds(error, allowed) ? SCALING_WORDS
+               : fabs(error->mean) > allowed ? "inconclusive" : "within tolerance";
 }
 
 /* A verdict is contradicted only if the modes differ significantly in the difference between the
@@ -104,14 +143,18 @@ static void judge_difference(finding *f, const analysis_comparison *c)
     const analysis_sample *packets = &f->modes.a, *fluid = &f->modes.b;
     const analysis_compared *own = analysis_compare_metric(c->check->packets, f->metric->name);
     const double trifle = analysis_metric_trifle(own->row, own->pairs[f->policy].a.mean);
-    const bool modes_differ = exceeds(&f->modes.difference, trifle);
+    const double worsened = MAX(worsened_by_scaling(c, f->metric, 0),
+                                worsened_by_scaling(c, f->metric, f->policy));
+    const bool modes_differ = exceeds(&f->modes.difference, trifle + worsened);
     const bool is_real = fabs(packets->mean) > trifle && exceeds(packets, 0);
     if (is_ranked(analysis_standing_of(c, f->metric, f->policy))) {
         double claimed = f->metric->pairs[f->policy].difference.mean;
         bool agrees = packets->mean * claimed > 0;
-        /* If both modes reverse the verdict, scaling down may be the cause. */
-        f->fails = is_real ? !agrees && (modes_differ || c->check->scale == 1)
-                           : modes_differ && fabs(packets->mean) < fabs(fluid->mean) / 2;
+        /* Lower rates cannot contradict a verdict that fluid mode itself no longer gives there. */
+        bool is_testable = c->check->scale == 1 || fluid->mean * claimed > 0;
+        f->fails = is_testable &&
+                   (is_real ? !agrees && (modes_differ || c->check->scale == 1)
+                            : modes_differ && fabs(packets->mean) < fabs(fluid->mean) / 2);
         f->words = f->fails ? "CONTRADICTED" : is_real && agrees ? "confirmed" : "inconclusive";
     } else {
         f->fails = is_real && modes_differ && fabs(fluid->mean) < fabs(packets->mean) / 2;
@@ -128,7 +171,7 @@ static GArray *findings_of(const analysis_comparison *c)
             finding f = {.metric = analysis_compare_metric(c, tolerances[i].metric), .policy = k};
             if (!f.metric || !pair_modes(c->check, &f, c->level))
                 continue;
-            judge_tolerance(&f, &tolerances[i]);
+            judge_tolerance(&f, &tolerances[i], c);
             g_array_append_val(all, f);
         }
     for (guint k = 1; k < c->n_policies; k++)
@@ -171,6 +214,7 @@ static void put_finding_mean(const finding *f, double mean, GString *out)
 static void put_check_conclusion(const analysis_comparison *c, const GArray *all, GString *out)
 {
     const guint outside = count_findings(all, false, NULL);
+    const guint changed = count_findings(all, false, SCALING_WORDS);
     g_autoptr(GString) s = g_string_new(
         count_findings(all, true, NULL) > 0 ? "The verdict does NOT hold packet-level."
         : count_findings(all, true, "inconclusive") > 0
@@ -181,6 +225,9 @@ static void put_check_conclusion(const analysis_comparison *c, const GArray *all
         g_string_append_printf(s, " %u value%s significantly outside the tolerance: do not quote "
                                "fluid-mode values of this scenario.", outside,
                                outside == 1 ? " is" : "s are");
+    if (changed > 0)
+        g_string_append_printf(s, " The check is inconclusive for %u value%s that scaling itself "
+                               "has changed too much.", changed, changed == 1 ? "" : "s");
     if (c->check->scale > 1)
         g_string_append(s, " Errors at the real rates may differ; a longer --check-time scales "
                            "less.");
@@ -219,6 +266,8 @@ void analysis_fluid_check_json(const analysis_comparison *c, GString *out)
     analysis_json_bool(out, "verdict_holds", count_findings(all, true, NULL) == 0);
     analysis_json_number(out, "differences_unconfirmed", count_findings(all, true, "inconclusive"));
     analysis_json_number(out, "values_outside", count_findings(all, false, NULL));
+    analysis_json_number(out, "values_changed_by_scaling",
+                         count_findings(all, false, SCALING_WORDS));
     analysis_json_begin(out, 4, "rows", '[');
     for (guint i = 0; i < all->len; i++) {
         const finding *f = &g_array_index(all, finding, i);

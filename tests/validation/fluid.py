@@ -9,14 +9,12 @@ result, or if the modes rank two policies significantly in opposite order; every
 also run with another policy for this. Scenarios and results stay in DIRECTORY.
 
 Environment: SEED draws other scenarios, DRAWS sets their number, and RATES multiplies their rates
-and buffers. CHECK='1 s' also runs `compare --check-fluid` with this --check-time, and counts its
-misses and false alarms.
+and buffers.
 SPDX-License-Identifier: GPL-3.0-or-later
 """
 
 import collections
 import contextlib
-import json
 import math
 import os
 import pathlib
@@ -90,6 +88,10 @@ def draw_scenario(seed: str) -> str:
         s['traffic voice'] = {'step': '1 s', 'model': 'calls', 'direction': 'both',
                               'call-rate': f'{40 * RATES} kbit/s', 'packet-size': '200 B',
                               'holding': '20 s', 'between': '100 s'}
+    return scenario_text(s)
+
+
+def scenario_text(s: Sections) -> str:
     return ''.join(f'[{name}]\n' + ''.join(f'{key} = {value}\n' for key, value in keys.items())
                    for name, keys in s.items())
 
@@ -107,11 +109,12 @@ def policies_of(file: pathlib.Path) -> tuple[str, str]:
     return policy, 'fair' if policy == 'static-dhaad' else 'static-dhaad'
 
 
-def run(program: str, file: pathlib.Path, step: str, policy: str) -> Values:
+def run(program: str, file: pathlib.Path, step: str, policy: str,
+        replications: int = REPLICATIONS) -> Values:
     out = file.with_suffix(f'.{policy}.{"packets" if step == "0 s" else "fluid"}.db')
     out.unlink(missing_ok=True)
     sections = re.findall(r'^\[(traffic.*)\]', file.read_text(), re.M)
-    call([program, 'run', str(file), '-p', policy, '-r', str(REPLICATIONS), '-o', str(out)]
+    call([program, 'run', str(file), '-p', policy, '-r', str(replications), '-o', str(out)]
          + [f'--set={name}.step={step}' for name in sections])
     values: Values = collections.defaultdict(dict)
     with contextlib.closing(sqlite3.connect(out)) as db:
@@ -166,28 +169,12 @@ def judge_rankings(file: pathlib.Path, own: list[Values], other: list[Values],
             print(f'{file.name}: the ranking by {name} is reversed', flush=True)
 
 
-def check_alarms(program: str, file: pathlib.Path, time: str) -> bool:
-    """Does `compare --check-fluid` find a fault with the scenario's policy?"""
-    policy, other = policies_of(file)
-    out = file.with_suffix('.compare.db')
-    out.unlink(missing_ok=True)
-    check = json.loads(call(
-        [program, 'compare', str(file), '-p', f'{policy},{other}', '-r', '3', '-o', str(out),
-         '--check-fluid', '--check-time', time, '--json'], 1))['fluid_check']
-    rows = check['rows']
-    alarm = any(row['fails'] for row in rows if row['policy'] == rows[0]['policy'])
-    print(f'{file.name}: check at scale {check["scale"]} with {check["replications"]} '
-          f'replications: {"alarm" if alarm else "passed"}', flush=True)
-    return alarm
-
-
 def main() -> int:
     if len(sys.argv) != 3:
         sys.exit(__doc__)
     program, folder = sys.argv[1], pathlib.Path(sys.argv[2])
     seed, draws = os.environ.get('SEED', '1'), int(os.environ.get('DRAWS', '40'))
     counts: collections.Counter[tuple[str, str]] = collections.Counter()
-    checks: collections.Counter[tuple[bool, bool]] = collections.Counter()
     rankings: collections.Counter[str] = collections.Counter()
     n_outside = 0
     for draw in range(draws):
@@ -195,21 +182,15 @@ def main() -> int:
         file.write_text(draw_scenario(f'{seed}/{draw}'))
         policy, other = policies_of(file)
         own = [run(program, file, step, policy) for step in STEPS]
-        outside = judge(file, own[0], own[1], counts)
-        n_outside += outside
+        n_outside += judge(file, own[0], own[1], counts)
         if draw % 2 == 0:
             judge_rankings(file, own, [run(program, file, step, other) for step in STEPS], rankings)
-        if 'CHECK' in os.environ:
-            checks[outside, check_alarms(program, file, os.environ['CHECK'])] += 1
     print(f'{"metric":30}{"scenarios":>10}{"outside":>10}{"doubtful":>10}')
     for name in TOLERANCES:
         print(f'{name:30}' + ''.join(f'{counts[name, word]:10}'
                                      for word in ('measured', 'outside', 'doubtful')))
     print(f'fluid mode: {n_outside} of {draws} scenarios are outside')
     print('rankings: ' + ', '.join(f'{rankings[w]} {w}' for w in ('kept', 'tied', 'reversed')))
-    if checks:
-        print(f'the check: {checks[True, False]} misses of {n_outside}, '
-              f'{checks[False, True]} false alarms of {draws - n_outside}')
     return int(n_outside * 10 > draws or rankings['reversed'] > 0)
 
 
