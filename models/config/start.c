@@ -84,8 +84,10 @@ static double start_relative_demand(const model_settings *s)
     model_demand least, most;
     bool is_known = demands && model_demand_range(demands, &least, &most);
     model_demands_free(demands);
+    if (!is_known)
+        return 0;
     double all_bps = 0, smallest_bps = INFINITY;
-    for (uint32_t i = 0; is_known && i < s->n_agents; i++) {
+    for (uint32_t i = 0; i < s->n_agents; i++) {
         if (!model_agent_in_service(&s->agents[i], most.at_ns))
             continue;
         double bps = (double)model_settings_server(s, &s->agents[i].own).capacity_bps;

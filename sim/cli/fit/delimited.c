@@ -71,7 +71,8 @@ static GFileInputStream *open_file_or_pipe(const char *path, GError **error)
     int file = open(path, O_RDONLY | O_CLOEXEC);
     GFileInputStream *stream = NULL;
     if (file < 0 || fstat(file, &status) != 0) {
-        g_set_error_literal(error, G_IO_ERROR, g_io_error_from_errno(errno), g_strerror(errno));
+        g_set_error_literal(error, G_IO_ERROR, (gint)g_io_error_from_errno(errno),
+                            g_strerror(errno));
     } else if (S_ISFIFO(status.st_mode)) {
         stream = spool_pipe(file, error);
     } else if (S_ISREG(status.st_mode)) {

@@ -90,6 +90,18 @@ static bool parse_column_options(const sim_fit_request *request, GArray *named, 
 
 /* ---- the report ----------------------------------------------------------------------------- */
 
+/* NULL if the column is not used. */
+static const char *session_column_meaning(const sim_columns *columns, int i)
+{
+    const sim_role role = sim_column_at(columns, i)->role;
+    if (sim_role_counts_bytes(role))
+        return "bytes";
+    if (i != columns->first[role])
+        return NULL;
+    return role == SIM_ROLE_START ? "start" : role == SIM_ROLE_END ? "end"
+         : role == SIM_ROLE_DURATION ? "duration" : NULL;
+}
+
 /* The report goes into the scenario. Any name of a file, and any title that is not one of the known
  * ones, may be private, so these are given by number. */
 static void describe_session_columns(const sim_columns *columns, GString *out)
@@ -97,14 +109,12 @@ static void describe_session_columns(const sim_columns *columns, GString *out)
     g_string_truncate(out, 0);
     for (int i = 0; i < (int)columns->all->len; i++) {
         const sim_column *column = sim_column_at(columns, i);
-        const sim_role role = column->role;
-        const char *meaning = sim_role_counts_bytes(role) ? "bytes"
-                            : role == SIM_ROLE_START ? "start" : role == SIM_ROLE_END ? "end"
-                            : role == SIM_ROLE_DURATION ? "duration" : NULL;
-        if (!meaning || (!sim_role_counts_bytes(role) && i != columns->first[role]))
+        const char *meaning = session_column_meaning(columns, i);
+        if (!meaning)
             continue;
         g_string_append_printf(out, "%s%s = ", out->len ? ", " : "", meaning);
-        if (column->is_named || (!sim_role_counts_bytes(role) && strpbrk(column->title, "([")))
+        if (column->is_named ||
+            (!sim_role_counts_bytes(column->role) && strpbrk(column->title, "([")))
             g_string_append_printf(out, "column %d", i + 1);
         else
             g_string_append(out, column->title);

@@ -46,6 +46,14 @@ static sim_skip ask_for_unit(const session_reader *r, int column, const char *ex
     return SIM_SKIP_NUMBER;
 }
 
+/* If start and end share a column for their date, an earlier end is on the next day. */
+static double seconds_to_end(const sim_columns *columns, double start_s, double end_s)
+{
+    const bool is_next_day = end_s < start_s && sim_columns_have(columns, SIM_ROLE_DATE) &&
+                             !sim_columns_have(columns, SIM_ROLE_END_DATE);
+    return end_s - start_s + (is_next_day ? 86400 : 0);
+}
+
 /* The duration is preferred to the end, which a change of the clock can falsify. */
 static sim_skip parse_session_times(session_reader *r, GError **error)
 {
@@ -66,10 +74,7 @@ static sim_skip parse_session_times(session_reader *r, GError **error)
         : sim_cell_duration(&source->notation, cell, sim_column_at(source->columns, column)->unit,
                             &duration_s);
     if (duration != SIM_CELL_VALUE && start == SIM_CELL_VALUE && end == SIM_CELL_VALUE) {
-        /* With the date in a column of its own, an earlier end is on the next day. */
-        bool is_next_day = end_s < start_s && sim_columns_have(source->columns, SIM_ROLE_DATE) &&
-                           !sim_columns_have(source->columns, SIM_ROLE_END_DATE);
-        duration_s = end_s - start_s + (is_next_day ? 86400 : 0);
+        duration_s = seconds_to_end(source->columns, start_s, end_s);
     } else if (duration == SIM_CELL_NO_UNIT) {
         return ask_for_unit(r, column, "--unit s, or ms, min or h", error);
     } else if (duration != SIM_CELL_VALUE && duration != SIM_CELL_EMPTY) {
