@@ -252,14 +252,39 @@ static double still_serving(const arrivals *a, double ns)
     return all > 0 ? longer / all : 0;
 }
 
+/* The mean free room, in bytes, with which a buffer drops this share of the work. Newton's method
+ * for its reciprocal converges from below, because the accepted work is convex in that. */
+static double room_for_loss(const arrivals *a, double share)
+{
+    enum { MOST_ROUNDS = 20 };
+    double per_byte = 0;
+    for (int round = 0; round < MOST_ROUNDS; round++) {
+        double excess = 0, slope = 0;
+        for (const class *c = a->classes; c < a->classes + a->n_classes; c++) {
+            if (c->rate <= 0)
+                continue;
+            double work = (double)c->rate * c->work_ns, fits = sim_exp(-per_byte * c->bytes);
+            excess += work * (fits - (1 - share));
+            slope += work * fits * c->bytes;
+        }
+        if (!(excess > 1e-4 * per_byte * slope))
+            break;
+        per_byte += excess / slope;
+    }
+    return per_byte > 0 ? 1 / per_byte : INFINITY;
+}
+
 /* In a buffer that is limited in bytes, small packets find room more often. This assumes that the
- * free room has an exponential distribution, and the sizes of packets a gamma distribution. */
+ * free room has an exponential distribution. If work is proportional to size, a gamma distribution
+ * of the sizes gives the mean of that room in closed form. */
 static double loss_by_size(const arrivals *a, double bytes, double share)
 {
     double spread = 1 - a->packet_bytes / a->large_bytes;
     if (!(spread >= 0.001))
         return share;
-    double mean_room = a->large_bytes * spread / (sim_pow(1 - share, -spread) - 1);
+    double mean_room = a->service.packet_ns > 0
+        ? room_for_loss(a, share)
+        : a->large_bytes * spread / (sim_pow(1 - share, -spread) - 1);
     return 1 - sim_exp(-bytes / mean_room);
 }
 
