@@ -254,11 +254,12 @@ GPtrArray *analysis_agent_tables(analysis_results *r, analysis_runs *const *colu
                                  guint most_agents)
 {
     GPtrArray *tables = g_ptr_array_new_with_free_func(agent_table_free);
-    bool single = true, bindings = false, is_sample = false;
+    bool single = true, bindings = false, is_sample = false, has_counts = true;
     for (guint i = 0; i < n; i++) {
         single = single && columns[i]->run_ids->len == 1;
         bindings = bindings || analysis_counts_bindings(r, columns[i]->ids);
         is_sample = is_sample || analysis_scale_of(r, columns[i]->ids) > 1;
+        has_counts = has_counts && !analysis_withholds_node_counts(r, columns[i]->ids);
     }
     agent_view v = view_of(r, columns, n, false);
     if (v.lines->len > 0 && v.window_s > 0)
@@ -268,7 +269,7 @@ GPtrArray *analysis_agent_tables(analysis_results *r, analysis_runs *const *colu
         v = view_of(r, columns, n, true);
     }
     for (int q = single ? ANALYSIS_RANKED_LOAD : ANALYSIS_RANKED_NODES; q < ANALYSIS_N_RANKED; q++)
-        if (v.lines->len > 0 && v.window_s > 0 &&
+        if (v.lines->len > 0 && v.window_s > 0 && (has_counts || q != ANALYSIS_RANKED_NODES) &&
             (!is_sample || ranked_metric((analysis_ranked)q)->scales))
             add_agent_table(tables, &v, (analysis_ranked)q, bindings, most_agents);
     view_clear(&v);

@@ -18,6 +18,11 @@ int64_t analysis_scale_of(analysis_results *r, const char *ids)
     return extreme_scale(r, "max", ids);
 }
 
+bool analysis_withholds_node_counts(analysis_results *r, const char *ids)
+{
+    return analysis_any(r, ANALYSIS_RUNS_WITHOUT_NODE_COUNTS " AND run_id IN (%s)", ids);
+}
+
 const char *analysis_scale_label(analysis_results *r, const char *ids)
 {
     const int64_t most = analysis_scale_of(r, ids);

@@ -5,6 +5,7 @@
 
 #include "analysis/base/json.h"
 #include "analysis/base/losses.h"
+#include "analysis/base/scale_label.h"
 #include "analysis/compare/summary.h"
 
 static void put_column(GString *out, const char *name, sqlite3_stmt *s, int i)
@@ -69,6 +70,7 @@ static const char agents[] =
     " max(iif(m.name = 'offered_load', m.value, NULL)) AS offered_load,"
     " max(iif(m.name = 'mn_mean', m.value, NULL)) AS mn_mean,"
     " (SELECT x.mn_count FROM ha_sample x WHERE x.run_id = n.run_id AND x.node_id = n.node_id"
+    "  AND x.run_id NOT IN (" ANALYSIS_RUNS_WITHOUT_NODE_COUNTS " AND run_id = n.run_id)"
     "  ORDER BY x.t_ns DESC LIMIT 1) AS mn_at_end,"
     " max(iif(m.name = 'mn_max', m.value, NULL)) AS mn_max,"
     " max(iif(m.name = 'peak_queue_packets', m.value, NULL)) AS peak_queue_packets,"

@@ -37,7 +37,7 @@ static char *traffic_obstacle(const model_settings *s)
     return NULL;
 }
 
-/* A policy that reassigns heavy sessions first finds them in the sample, too. */
+/* For a policy that reassigns heavy sessions first, see reassigned_weight. */
 static char *policy_obstacle(const model_settings *s)
 {
     const mip6_policy *policy = s->policy_class->policy;
@@ -98,6 +98,38 @@ char *model_scale_obstacle(const model_settings *s)
 
 /* ---- the size of the sample ------------------------------------------------------------------ */
 
+/* The rate of a typical reassigned session, in multiples of the mean rate. Heavy sessions go first;
+ * this is the median, by traffic, of those that carry a quarter of it. */
+static double reassigned_weight(const model_settings *s)
+{
+    static const double UPPER_EIGHTH = 1.15;    /* quantile of the standard normal distribution */
+    const sim_section *traffic;
+    double all_bps = 0, weighted = 0;
+    for (size_t i = 0; (traffic = model_settings_traffic(s, i)); i++) {
+        const model_traffic_settings *t = traffic->base;
+        const double senders = model_nodes_sending(s, t);
+        if (senders <= 0)
+            continue;
+        const double bps = (double)model_settings_traffic_bps(s, traffic, senders);
+        const double spread = t->rates == MODEL_RATES_LOGNORMAL ? t->rate_spread : 0;
+        all_bps += bps;
+        weighted += bps * bps / senders * sim_exp(spread * (spread / 2 + UPPER_EIGHTH));
+    }
+    return all_bps > 0 ? fmax(weighted / all_bps / all_bps * model_nodes_present(s->config), 1) : 1;
+}
+
+/* The most reassignments that an agent orders in a second; 0: none, or any number. */
+static int64_t reassignment_limit(const model_settings *s)
+{
+    mip6_ha_tuning t;
+    void *policy_config;
+    model_policy_read(s->policy, &t, &policy_config);
+    g_free(policy_config);
+    if (!s->policy_class->policy->look || t.rate_limit == MIP6_RATE_UNLIMITED)
+        return 0;
+    return t.rate_limit == MIP6_RATE_FIXED ? t.rate_per_s : MAX(t.rate_per_s, t.rate_max_per_s);
+}
+
 typedef struct scale_limit {
     double scale;
     char *what;
@@ -134,6 +166,11 @@ double model_scale_largest(const model_settings *s, char **what)
         if (senders > 0 && model_settings_traffic_bps(s, traffic, senders) > 0)
             keep_sessions(&limit, senders, PER_SECTION, where);
     }
+    /* slow_reassignments rounds to whole reassignments per second, so 0.7 is as low as it goes. */
+    const double per_s = (double)reassignment_limit(s) / 0.7;
+    if (per_s > 0)
+        keep_sessions(&limit, present, present / per_s / reassigned_weight(s),
+                      "to keep reassignments as slow as they really are");
     if (what)
         *what = g_steal_pointer(&limit.what);
     g_free(limit.what);
@@ -159,16 +196,28 @@ bool model_scale_check(const model_settings *s, GError **error)
 
 /* A load report has 16 bits for the number of nodes. Agents whose counts saturate would all seem
  * equal to a policy that assigns sessions, so the default unit of 1 is raised until one agent
- * could have them all. */
+ * could have them all. A policy from a file may rely on the unit that the scenario gives, so it
+ * keeps that unless the mean count saturates. */
 static int64_t count_unit_of(const model_settings *s, int64_t unit)
 {
     static const double FLUCTUATION = 1.02;
     const double nodes = model_nodes_simulated(s->config);
+    const double compared = s->policy->variant->file ? nodes / s->n_agents : nodes;
     if (unit > 1)
         return MAX(unit / s->mobile_nodes->scale, 1);
-    if (!s->policy_class->policy->first_bu || nodes <= UINT16_MAX)
+    if (!s->policy_class->policy->first_bu || compared <= UINT16_MAX)
         return unit;
     return (int64_t)ceil(FLUCTUATION * nodes / UINT16_MAX);
+}
+
+/* To reassign a bundle is to reassign several sessions, which takes as many times as long. */
+static void slow_reassignments(const model_settings *s, mip6_ha_tuning *tuning)
+{
+    const double sessions = (double)s->mobile_nodes->scale / reassigned_weight(s);
+    if (sessions <= 1)
+        return;
+    tuning->rate_per_s = MAX(llround((double)tuning->rate_per_s / sessions), 1);
+    tuning->rate_max_per_s = MAX(llround((double)tuning->rate_max_per_s / sessions), 1);
 }
 
 void model_scale_policy(const model_settings *s, mip6_ha_tuning *tuning, void *policy_config)
@@ -176,6 +225,8 @@ void model_scale_policy(const model_settings *s, mip6_ha_tuning *tuning, void *p
     const mip6_policy *policy = s->policy_class->policy;
     const int64_t scale = s->mobile_nodes->scale;
     tuning->mn_count_unit = count_unit_of(s, tuning->mn_count_unit);
+    if (scale > 1 && policy->look)
+        slow_reassignments(s, tuning);
     for (size_t i = 0; scale > 1 && i < policy->n_keys; i++) {
         const mip6_key *key = &policy->keys[i];
         int64_t *value = (int64_t *)(void *)((char *)policy_config + key->offset);

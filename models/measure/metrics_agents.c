@@ -35,7 +35,7 @@ static const model_metric rows[] = {
      .undefined = "the run ended within the warm-up"},
     {"mn_mean", "mean mobile nodes", "1", .per_agent = true, .scaling = MODEL_TIMES_SCALE,
      .help = "time-averaged number of mobile nodes that this agent served; stale bindings do not "
-             "count",
+             "count. A sample (`scale`) withholds it if the policy reassigns nodes",
      .undefined = "it was never in service"},
     {"mn_max", "peak mobile nodes", "1", .per_agent = true,
      .help = "maximum number of mobile nodes that this agent served; stale bindings do not "

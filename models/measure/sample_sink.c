@@ -9,12 +9,16 @@ typedef struct sample_sink {
     sim_sink *next;
     int64_t scale;
     bool has_history;           /* node-history asks for a log of the simulated sessions */
+    bool reassigns;             /* the policy does */
 } sample_sink;
 
 static void pass_metric(const sample_sink *s, sim_row_metric row)
 {
     const model_metric *m = model_metric_find(row.name, row.node_id == SIM_NO_NODE);
     if (!m || m->scaling == MODEL_WITHHELD)
+        return;
+    /* A reassigned node is one heavy session, but would count as `scale` sessions. */
+    if (m->scaling == MODEL_TIMES_SCALE && s->reassigns)
         return;
     if (m->scaling == MODEL_TIMES_SCALE)
         row.value *= (double)s->scale;
@@ -74,6 +78,7 @@ sim_sink *model_sample_sink_new(const model_settings *settings, sim_sink *next)
     sample_sink *s = g_new(sample_sink, 1);
     *s = (sample_sink){.sink.put = sample_sink_put, .next = next,
                        .scale = settings->mobile_nodes->scale,
-                       .has_history = settings->record.node_history};
+                       .has_history = settings->record.node_history,
+                       .reassigns = settings->policy_class->policy->look != NULL};
     return &s->sink;
 }
