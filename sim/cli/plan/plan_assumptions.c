@@ -179,6 +179,8 @@ GPtrArray *sim_plan_assumptions(const GPtrArray *years, analysis_results *result
     add_mode_assumption(last, low, results, lines);
     if (q->method->samples)
         add_sample_assumptions(years, lines);
+    else if (q->method->assumes_steady_start)
+        g_ptr_array_add(lines, g_strdup("All sessions were simulated, with a steady start."));
     add_agent_assumptions(last, lines);
     g_ptr_array_add(lines, traffic_assumption(q, low, high));
     if (high->network->crowd > 0)

@@ -88,6 +88,8 @@ static void put_json_policies(const sim_plan_question *q, const char *name,
             analysis_json_text(out, "dead_site", p->dead_site);
         put_json_range(q, &p->asked, out);
         analysis_json_number(out, "load_at_limit", sim_plan_limit_load(q, p));
+        if (sim_plan_start_note(q, p))
+            analysis_json_text(out, "warning", sim_plan_start_note(q, p));
         if (p->enlarged > 0)
             analysis_json_bool(out, "sample_confirmed", !p->is_unsettled);
         if (sim_plan_worst_failure(q, p))

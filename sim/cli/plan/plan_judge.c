@@ -7,6 +7,7 @@
 
 #include "analysis/base/omitted.h"
 #include "sim/cli/plan/evidence.h"
+#include "sim/cli/plan/plan_bounds.h"
 #include "sim/cli/table.h"
 
 /* ---- values of runs ------------------------------------------------------------------------- */
@@ -200,6 +201,9 @@ static void judge_try(const sim_plan_policy *p, analysis_results *results, sim_p
     t->alone = judge_hidden_loss(p, p->requirements, p->n_stated, t);
     add_verdict(&t->alone, &on_loss);
     add_verdict(&t->alone, &others);
+    /* A sample gets few runs. If the offered load explains their failure, more are needless. */
+    if (!t->alone.holds && t->network->scale > 1 && sim_plan_is_ruled_out(p, t->network))
+        t->alone.sure = true;
     add_verdict(asked, &t->alone);
     if (!sim_plan_is_eased(p))
         return;

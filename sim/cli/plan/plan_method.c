@@ -103,6 +103,18 @@ static bool sample_saves_time(const method_choice *c)
     return sim_is_fluid(c->own) || sample_s > QUICK_S || sample_s < run_seconds(c, NULL, 0) / 2;
 }
 
+/* Sessions of a large network that all begin at once would outrun the load reports. */
+static void assume_steady_start(const method_choice *c)
+{
+    const sim_section *nodes = sim_config_section(c->own, "mobile-nodes");
+    if (((const model_mobile_nodes_config *)nodes->base)->session_ns == 0 ||
+        sim_section_given(nodes, "steady-start") ||
+        strcmp(c->setup.question->key, "mobile-nodes.steady-start") == 0)
+        return;
+    g_ptr_array_add(c->method->assumed, g_strdup("mobile-nodes.steady-start=on"));
+    c->method->assumes_steady_start = true;
+}
+
 static bool chooses_sample(const method_choice *c)
 {
     const sim_plan_question *q = c->setup.question;
@@ -122,21 +134,11 @@ static bool chooses_sample(const method_choice *c)
     if (withheld || c->wishes->no_sample) {
         if (has_own)
             g_ptr_array_add(c->method->assumed, g_strdup("mobile-nodes.scale=1"));
+        if (c->wishes->no_sample)       /* so that its answer can be compared with a sample's */
+            assume_steady_start(c);
         return false;
     }
     return has_own || (some_policy_samples(c) && sample_saves_time(c));
-}
-
-/* Sessions of a large network that all begin at once would outrun the load reports. */
-static void assume_steady_start(const method_choice *c)
-{
-    const sim_section *nodes = sim_config_section(c->own, "mobile-nodes");
-    if (((const model_mobile_nodes_config *)nodes->base)->session_ns == 0 ||
-        sim_section_given(nodes, "steady-start") ||
-        strcmp(c->setup.question->key, "mobile-nodes.steady-start") == 0)
-        return;
-    g_ptr_array_add(c->method->assumed, g_strdup("mobile-nodes.steady-start=on"));
-    c->method->assumes_steady_start = true;
 }
 
 /* ---- the mode -------------------------------------------------------------------------------- */

@@ -101,14 +101,21 @@ static void read_network_agents(sim_plan_network *n, const model_settings *s,
         at_ns = most.at_ns;
     }
     GString *kinds = g_string_new(NULL);
+    double bindings = 0;
+    n->smallest_bps = INFINITY;
     for (uint32_t i = 0; i < s->n_agents; i++) {
         g_autofree char *kind = sim_plan_kind(s, i);
         g_string_append_printf(kinds, "%s\n", kind);
         if (!model_agent_in_service(&s->agents[i], at_ns))
             continue;
+        const int64_t most_bindings = s->agents[i].own.max_bindings;
+        const double bps = agent_capacity_bps(s, &s->agents[i]);
         n->in_service++;
-        n->capacity_bps += agent_capacity_bps(s, &s->agents[i]);
+        n->capacity_bps += bps;
+        n->smallest_bps = fmin(n->smallest_bps, bps);
+        bindings += most_bindings > 0 ? (double)most_bindings : INFINITY;
     }
+    n->binding_load = bindings > 0 ? model_demand_nodes(d) / bindings : 0;
     n->agents = s->n_agents;
     n->kinds = g_string_free(kinds, FALSE);
     n->capacities = describe_capacities(s);
@@ -123,14 +130,31 @@ static double packet_rate_at(const model_settings *s, const model_demands *d, in
     return rate;
 }
 
-static double relative_final_rate(const model_settings *s, const model_demands *d)
+static double offered_load_at(const model_settings *s, const model_demands *d, int64_t at_ns)
+{
+    const sim_section *section;
+    double load = 0;
+    for (size_t i = 0; (section = model_settings_traffic(s, i)); i++)
+        load += model_demand_of(d, section, at_ns);
+    return load;
+}
+
+/* Set the members that are means over the time after the warm-up. */
+static void read_measured_period(sim_plan_network *n, const model_settings *s,
+                                 const model_demands *d)
 {
     enum { SAMPLES = 50 };
     const int64_t from_ns = s->scenario->warm_up_ns, end_ns = s->scenario->duration_ns;
-    double sum = 0;
-    for (int i = 0; i < SAMPLES; i++)
-        sum += packet_rate_at(s, d, from_ns + (end_ns - from_ns) / 2 / SAMPLES * (2 * i + 1));
-    return sum > 0 ? packet_rate_at(s, d, end_ns - 1) * SAMPLES / sum : 1;
+    double packets = 0, beyond = 0;
+    for (int i = 0; i < SAMPLES; i++) {
+        const int64_t at_ns = from_ns + (end_ns - from_ns) / 2 / SAMPLES * (2 * i + 1);
+        const double rate = packet_rate_at(s, d, at_ns), load = offered_load_at(s, d, at_ns);
+        packets += rate;
+        beyond += rate * (1 - 1 / fmax(load, 1));
+        n->mean_load += isfinite(load) ? load / SAMPLES : 0;
+    }
+    n->excess = packets > 0 ? beyond / packets : 0;
+    n->final_rate = packets > 0 ? packet_rate_at(s, d, end_ns - 1) * SAMPLES / packets : 1;
 }
 
 static bool follows_trace(const sim_config *config)
@@ -159,7 +183,7 @@ sim_plan_network *sim_plan_network_new(const sim_config *config)
         n->start_note = model_start_note(s);
         n->narrow_links = describe_narrow_links(s);
         n->has_failures = s->n_failures > 0;
-        n->final_rate = relative_final_rate(s, d);
+        read_measured_period(n, s, d);
         n->has_trace = follows_trace(config);
         n->started_s = (double)(model_settings_start_ns(s) +
                                 s->mobile_nodes->start_window_ns) / 1e9;

@@ -22,10 +22,14 @@ typedef struct sim_plan_traffic {
 
 typedef struct sim_plan_network {
     guint agents;               /* all, including those that are down */
-    /* The next three describe the moment with the highest load. */
+    /* The next five describe the moment with the highest load. */
     guint in_service;
     double capacity_bps;        /* of the agents in service; INFINITY if unlimited */
+    double smallest_bps;        /* capacity of the smallest of them */
     double load;                /* offered utilisation of these agents; NAN if unknown */
+    double binding_load;        /* `nodes` over the sum of their `max-bindings`; 0 if unlimited */
+    double mean_load;           /* mean of the offered utilisation after the warm-up */
+    double excess;              /* share of the packets of that period beyond the capacity */
     double nodes, crowd;        /* see model_demand_nodes; nodes of the flash crowd */
     int64_t scale;              /* one in so many of `nodes` is simulated */
     double traffic_bps;         /* sum over `traffic` */

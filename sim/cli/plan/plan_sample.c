@@ -5,9 +5,10 @@
 #include <math.h>
 #include <stdio.h>
 
+#include "models/config/config_nodes.h"
 #include "models/config/config_scale.h"
-#include "models/config/demand.h"
 #include "sim/cli/plan/plan_answer.h"
+#include "sim/cli/plan/plan_bounds.h"
 
 /* ---- the size of a sample -------------------------------------------------------------------- */
 
@@ -21,20 +22,22 @@ static double effective_sessions(const sim_plan_network *n)
     return sum * n->nodes > 1 ? 1 / sum : n->nodes;
 }
 
-/* Agents that are far from full need fewer sessions, since their load has room to vary. */
+/* What matters is how many sessions fill an agent, so spare agents add little to the sample. A
+ * sample that would take long, because of many agents or short sessions, starts smaller: the
+ * confirmation shows if that was too small. An overloaded network loses its excess with any sample.
+ */
 static double sessions_wanted(const model_settings *s, const sim_plan_network *n)
 {
-    static const double PER_AGENT = 1000, FEWEST = 250, BUSY = 0.6;
-    double smallest_bps = INFINITY, each = PER_AGENT * fmin(n->load / BUSY, 1);
-    for (uint32_t i = 0; i < s->n_agents; i++) {
-        if (s->agents[i].own.max_bindings > 0)
-            each = PER_AGENT;
-        if (model_agent_in_service(&s->agents[i], sim_plan_down_until_ns(s) - 1))
-            smallest_bps = fmin(smallest_bps, (double)s->agents[i].own.capacity_bps);
-    }
-    const double for_smallest = isfinite(n->capacity_bps) && smallest_bps > 0
-        ? n->capacity_bps / smallest_bps : 1;
-    return fmax(fmax(each, FEWEST) * MAX(n->in_service, 1), FEWEST * for_smallest);
+    static const double PER_FULL_AGENT = 1000, FEWEST_PER_FULL_AGENT = 250, PER_AGENT = 50;
+    static const double QUICK = 4000;       /* long sessions that take about half a second */
+    const double agents = MAX(n->in_service, 1);
+    const double load = fmin(fmax(n->load, n->binding_load), 1);
+    const double in_smallest = isfinite(n->capacity_bps) && n->smallest_bps > 0
+        ? n->capacity_bps / n->smallest_bps : agents;
+    const double turnover = (double)model_nodes_count(s->config) / fmax(n->nodes, 1);
+    const double usual = fmin(PER_FULL_AGENT * fmax(load * agents, 1), 2 * QUICK / (1 + turnover));
+    const double wanted = fmax(usual, FEWEST_PER_FULL_AGENT * load * in_smallest);
+    return fmax(n->mean_load > 1 ? wanted / SIM_PLAN_ENLARGEMENT : wanted, PER_AGENT * agents);
 }
 
 /* A multiple of SIM_PLAN_ENLARGEMENT, or 1. */
@@ -66,9 +69,10 @@ int64_t sim_plan_scale_for(const sim_config *config, guint enlarged)
 /* Might all sessions give another verdict on this value? If the error has halved from the smaller
  * sample to this one, what remains of it is the difference between them (Richardson
  * extrapolation). */
-static bool verdict_may_change(const sim_plan_try *t, const sim_plan_try *before)
+static bool verdict_may_change(const sim_plan_policy *p, const sim_plan_try *t,
+                               const sim_plan_try *before)
 {
-    if (t->network->scale == 1)
+    if (t->network->scale == 1 || (!t->asked.holds && sim_plan_is_ruled_out(p, t->network)))
         return false;
     if (!before || before->asked.holds != t->asked.holds)
         return true;
@@ -86,7 +90,7 @@ static const sim_plan_try *unsettled_try(const sim_plan_question *q, const sim_p
                                r->last + (r->last < last)};
     for (size_t i = 0; i < G_N_ELEMENTS(at_limits); i++) {
         const sim_plan_try *t = sim_plan_find(p, r->found ? at_limits[i] : nearest);
-        if (t && verdict_may_change(t, sim_plan_find(before, t->index)))
+        if (t && verdict_may_change(p, t, sim_plan_find(before, t->index)))
             return t;
     }
     return NULL;

@@ -35,7 +35,7 @@ static void put_policy_answer(const sim_plan_answer *a, const sim_plan_policy *p
 static void put_years(const GPtrArray *years, GString *out)
 {
     const sim_plan_answer *first = years->pdata[0];
-    g_autoptr(sim_text_table) table = sim_text_table_new(0);
+    g_autoptr(sim_text_table) table = sim_text_table_new(1);
     add_headings(table, (const char *const[]){"year", "nodes", NULL});
     ANALYSIS_EACH(const sim_plan_policy, p, first->policies)
         sim_text_table_add(table, g_strdup(p->name));

@@ -15,6 +15,13 @@ typedef struct sim_range {
     guint first, last;          /* range of values that satisfy the condition, if `found` */
 } sim_range;
 
-/* n: number of values, above 0. hint: a value to try first if neither end satisfies the condition;
- * 0 if there is none. Returns false if a try stopped the search. */
-bool sim_range_search(guint n, guint hint, sim_range_try *try_one, void *user, sim_range *out);
+/* Knowledge that saves tries. 0 stands for none. */
+typedef struct sim_range_hints {
+    guint inside;               /* tried first if neither end satisfies the condition */
+    guint near_limit;           /* the limit is probably here, or a little further inside */
+    bool is_ordered;            /* the first value does not stand for `unlimited` */
+} sim_range_hints;
+
+/* n: number of values, above 0. Returns false if a try stopped the search. */
+bool sim_range_search(guint n, sim_range_hints hints, sim_range_try *try_one, void *user,
+                      sim_range *out);
