@@ -1,7 +1,7 @@
 """A flow-level model of sessions and their anchors, written from the manual.
 
 It has no packets, queues or messages. A session is a constant rate, and an anchor loses what
-exceeds its capacity. reference.py holds mip6sim against it. Times are seconds, rates Mbit/s.
+exceeds its capacity. reference.py compares mip6sim with it. Times are seconds, rates Mbit/s.
 Keep it independent of the C code: a behaviour goes into docs/ or proto/PROTOCOL.md first.
 
 SPDX-License-Identifier: GPL-3.0-or-later
@@ -15,11 +15,16 @@ from typing import Callable, Optional
 
 RULES = """round-robin random weighted least-sessions least-load better-of-two nearest
 nearest-with-room""".split()
-TICK = 0.25             # loads are looked at so often
+TICK = 0.25             # interval at which loads are sampled
 TAU = 5.0               # queue-tau: a reported load is an average over this time
 SPILL, RESERVE = 0.75, 5.0
 START_WINDOW = 30.0
 DRAIN_TIME = 10.0
+# A session retransmits with a doubling timeout, and gives up after the wait of max-timeout (2 s).
+DETECTION = 3.0, 11.0   # after a crash: up to 8 s until the next refresh, then 1 s + 2 s
+FIRST_TIMEOUT, MAX_TIMEOUT = 1.5, 2.0       # of a first registration and its retransmission
+# RFC 4861 limits the delay of a solicited report, the gap between reports, and the first intervals.
+MAX_DELAY, MIN_GAP, MAX_INITIAL_INTERVAL = 0.5, 3.0, 16.0
 AGAIN = 10.0            # until a session that all anchors have refused asks again
 
 
@@ -30,6 +35,7 @@ class Anchor:
     site: int = 0
     max_bindings: int = 0       # 0: no limit
     join: float = 0
+    address: int = 0            # the lowest one chooses
 
 
 @dataclass(frozen=True)
@@ -47,15 +53,13 @@ class Scenario:
     delays: tuple[float, ...]   # of each site to the core; empty: no sites
     cells: tuple[int, ...]      # the site of each cell
     count: int                  # sessions at a time
-    length: float               # of a session in the mean; 0: sessions stay
+    length: float               # of a session on average; 0: sessions stay
     load: float                 # share of the capacity of all anchors
     spread: float               # of the logarithm of rates; 0: equal rates
     report: float               # reports are one to three times as far apart
     failures: tuple[Failure, ...]
     warm_up: int
     duration: int
-    detection: float            # until heartbeats reveal a crash
-    by_address: tuple[int, ...] = ()    # the anchors, lowest address first; empty: as listed
 
 
 @dataclass
@@ -66,6 +70,7 @@ class Outcome:
     overflow: float = 0         # share of all traffic that was above a capacity
     unserved: float = 0         # share of all traffic that had no anchor
     far: float = 0              # share of the carried traffic that went to another site
+    refused: float = 0          # sessions that were refused before any anchor served them
 
 
 @dataclass(eq=False)
@@ -73,12 +78,34 @@ class Session:
     rate: float
     site: int
     anchor: Optional["State"] = None
+    new: bool = True            # not served yet, nor counted as refused
     over: bool = False
+    agents: list["State"] = field(default_factory=list)     # from discovery, not yet given up
+    chooser: Optional["State"] = None                       # the one of them that it asks
+    failed: Optional["State"] = None                        # the last that refused or was silent
+
+
+@dataclass
+class View:
+    """What one anchor knows of another: its last report, and what has happened since."""
+    load: float = 0
+    sessions: int = 0
+    estimate: float = 0         # of its sessions at the time `at`
+    at: float = 0
+    reported_at: float = 0
+    sent: int = 0               # sessions sent there since the report
+    blamed: bool = False        # a session has reported that it refused or was silent
+
+    def excess(self) -> int:
+        """Load above the limit in steps of 5 %, with the sessions that came and went since."""
+        each = self.load / self.sessions if self.sessions else 0
+        limit = max(SPILL, 1 - RESERVE * math.sqrt(each))
+        return max(0, math.ceil((each * self.estimate - limit) / 0.05))
 
 
 @dataclass(eq=False)
 class State:
-    """An anchor, its last report, and what it knows when it chooses."""
+    """An anchor, and what it knows of the others."""
     spec: Anchor
     sessions: dict[Session, None] = field(default_factory=dict)     # a set with an order
     up: bool = False
@@ -86,16 +113,15 @@ class State:
     rate: float = 0
     far_rate: float = 0
     average: float = 0
-    known_until: float = 0
-    known_load: float = 0
-    known_sessions: int = 0
-    known_at: float = 0
-    next_report: float = 0
-    detected_at: float = 0      # of its last crash
-    turn: int = 0               # round-robin: the place by address where its search begins
-    # For each anchor that has sent sessions here since the report: its estimate, and the time.
-    estimates: dict["State", tuple[float, float]] = field(default_factory=dict)
-    suspected_by: set["State"] = field(default_factory=set)
+    known_until: float = 0      # the others forget it then, unless it reports again
+    reports: int = 0            # since it booted
+    last_report: float = -math.inf
+    next_report: float = math.inf
+    views: dict["State", View] = field(default_factory=dict)
+    # The ratio of these weighted sums is the measured rate at which sessions end.
+    ended: float = 0
+    session_seconds: float = 0
+    turn: int = 0               # of round-robin: the index of the anchor that is next
 
     def accepts(self) -> bool:
         limit = self.spec.max_bindings or math.inf
@@ -106,8 +132,8 @@ class Model:
     def __init__(self, scenario: Scenario, seed: int) -> None:
         self.s, self.rng = scenario, random.Random(seed)
         self.anchors = [State(spec) for spec in scenario.anchors]
+        self.by_address = sorted(self.anchors, key=lambda a: a.spec.address)
         self.queue: list[tuple[float, int, Callable[..., None], tuple[object, ...]]] = []
-        self.by_address = [self.anchors[i] for i in scenario.by_address] or self.anchors
         self.order = itertools.count()
         self.now = self.demand = 0.0
         self.out = Outcome()
@@ -122,47 +148,53 @@ class Model:
     def draw(self, anchors: list[State]) -> State:
         return self.rng.choices(anchors, [a.spec.capacity for a in anchors])[0]
 
-    def known(self) -> list[State]:
-        return [a for a in self.by_address if a.known_until > self.now]
+    def available(self, chooser: State) -> dict[State, View]:
+        """The anchors that the chooser takes for neither full nor down, with its estimates."""
+        found = {}
+        end_rate = max(chooser.ended, 0) / (chooser.session_seconds or math.inf)
+        for a in self.anchors:
+            if a is chooser:
+                if a.accepts():
+                    found[a] = View(a.average, len(a.sessions), len(a.sessions))
+            elif view := chooser.views.get(a):
+                view.estimate *= math.exp((view.at - self.now) * end_rate)
+                view.at = self.now
+                if not view.blamed and view.estimate + 1 <= (a.spec.max_bindings or math.inf):
+                    found[a] = view
+        return found
 
-    def sessions_seen(self, chooser: State, a: State) -> float:
-        """The report plus the sessions sent since, less those expected to have ended. To an anchor
-        that drains, the sessions that the chooser sends make up for those that end."""
-        if a is chooser:
-            return len(a.sessions)
-        count, since = a.estimates.get(chooser, (a.known_sessions, a.known_at))
-        ends = self.s.length and not chooser.leaving
-        return count * math.exp((since - self.now) / self.s.length) if ends else count
-
-    def excess(self, chooser: State, a: State) -> int:
-        """The estimated load above the spill-over threshold, in steps of 5 %."""
-        load, count = ((a.average, len(a.sessions)) if a is chooser
-                       else (a.known_load, a.known_sessions))
-        each = load / count if count else 0
-        limit = max(SPILL, 1 - RESERVE * math.sqrt(each))
-        return max(0, math.ceil((each * self.sessions_seen(chooser, a) - limit) / 0.05))
-
-    def choose(self, chooser: State, session: Session, usable: list[State]) -> State:
-        def load(a: State) -> float:
-            return a.average if a is chooser else a.known_load
-
-        rule, place = self.s.rule, self.by_address.index
+    def apply_rule(self, chooser: State, session: Session, views: dict[State, View]) -> State:
+        rule, rng, known = self.s.rule, self.rng, list(views)
         if rule == "round-robin":
-            anchor = min(usable, key=lambda a: (place(a) - chooser.turn) % len(self.anchors))
-            chooser.turn = place(anchor) + 1
+            cycle = self.anchors[chooser.turn:] + self.anchors[:chooser.turn]
+            anchor = next(a for a in cycle if a in views)
+            chooser.turn = self.anchors.index(anchor) + 1
             return anchor
-        if rule in ("weighted", "better-of-two"):
-            one = self.draw(usable)
-            other = self.draw([a for a in usable if a is not one] or usable)
-            return other if rule != "weighted" and load(other) < load(one) else one
+        if rule == "weighted":
+            return self.draw(known)
+        if rule == "better-of-two":
+            one = self.draw(known)
+            other = self.draw([a for a in known if a is not one] or known)
+            return other if views[other].load < views[one].load else one
         keys: dict[str, Callable[[State], tuple[float, ...]]] = {
             "random": lambda a: (),
-            "least-sessions": lambda a: (round(self.sessions_seen(chooser, a)) / a.spec.capacity,),
-            "least-load": lambda a: (load(a),),
-            "nearest": lambda a: (self.distance(session, a), load(a)),
+            "least-sessions": lambda a: (views[a].estimate / a.spec.capacity,),
+            "least-load": lambda a: (views[a].load,),
+            "nearest": lambda a: (self.distance(session, a), views[a].load),
             "nearest-with-room":
-                lambda a: (self.excess(chooser, a), self.distance(session, a), load(a))}
-        return min(usable, key=lambda a: (keys[rule](a), self.rng.random()))
+                lambda a: (views[a].excess(), self.distance(session, a), views[a].load)}
+        ranks = [keys[rule](a) for a in known]
+        best = min(ranks)
+        return rng.choice([a for a, rank in zip(known, ranks) if rank == best])
+
+    def choose(self, chooser: State, session: Session) -> Optional[State]:
+        views = self.available(chooser)
+        if not views:
+            return None
+        anchor = self.apply_rule(chooser, session, views)
+        views[anchor].estimate += 1
+        views[anchor].sent += 1
+        return anchor
 
     def bind(self, session: Session, anchor: Optional[State]) -> None:
         for a, sign in (session.anchor, -1), (anchor, 1):
@@ -175,87 +207,130 @@ class Model:
             anchor.sessions[session] = None
         session.anchor = anchor
 
-    def place(self, session: Session, drainer: Optional[State] = None) -> None:
-        """Finds an anchor for a session that is new, was refused, or has lost its anchor. An anchor
-        that drains chooses for its own sessions."""
-        if session.over or (drainer and session.anchor is not drainer):
+    def discover(self, session: Session, failed: Optional[State] = None) -> None:
+        """The session gets a list of anchors, and begins with the one of the lowest address."""
+        known = [a for a in self.by_address if a.known_until > self.now]
+        session.agents = [a for a in known if a is not failed] or known
+        session.chooser = known[0] if known else None
+        self.ask(session, failed)
+
+    def ask(self, session: Session, failed: Optional[State] = None) -> None:
+        """The session asks its chooser, and names an anchor that has failed it. If that is the
+        chooser, the nearest anchor left in the list takes its place."""
+        if session.over:
             return
-        self.bind(session, None)
-        known = self.known()
-        if not known:
-            return self.at(self.now + AGAIN, self.place, session)
-        chooser = drainer or known[0]
-        if not chooser.up:
-            return self.at(chooser.detected_at, self.place, session)
-        usable = [a for a in known if chooser not in a.suspected_by and
-                  self.sessions_seen(chooser, a) + 1 <= (a.spec.max_bindings or math.inf)]
-        if not usable:      # the session asks all anchors itself, the nearest first
-            others = [a for a in known if a.accepts()]
-            if not others:
-                return self.at(self.now + AGAIN, self.place, session)
-            return self.bind(session, min(
-                others, key=lambda a: (self.distance(session, a), self.rng.random())))
-        anchor = self.choose(chooser, session, usable)
-        anchor.estimates[chooser] = self.sessions_seen(chooser, anchor) + 1, self.now
-        if anchor.accepts():
-            self.bind(session, anchor)
-        elif not anchor.up:
-            self.at(anchor.detected_at, self.place, session)
+        session.failed = failed
+        if session.chooser is failed:
+            session.agents = [a for a in session.agents if a is not failed]
+            session.chooser = min(session.agents, default=None,
+                                  key=lambda a: (self.distance(session, a), self.rng.random()))
+        if session.chooser:
+            self.send(session, session.chooser, self.redirect)
         else:
-            anchor.suspected_by.add(known[0])
-            self.place(session)
+            self.at(self.now + AGAIN, self.discover, session)
+
+    def send(self, session: Session, anchor: State, receive: Callable[[Session, State], None],
+             is_retransmission: bool = False) -> None:
+        if session.over:
+            return
+        if anchor.up:
+            receive(session, anchor)
+        elif is_retransmission:
+            self.at(self.now + MAX_TIMEOUT, self.ask, session, anchor)
+        else:
+            self.at(self.now + FIRST_TIMEOUT, self.send, session, anchor, receive, True)
+
+    def redirect(self, session: Session, chooser: State) -> None:
+        if session.failed in chooser.views:
+            chooser.views[session.failed].blamed = True
+        self.send(session, self.choose(chooser, session) or chooser, self.admit)
+
+    def admit(self, session: Session, anchor: State) -> None:
+        if anchor.accepts():
+            session.new = False
+            return self.bind(session, anchor)
+        if session.new and self.now >= self.s.warm_up:
+            self.out.refused, session.new = self.out.refused + 1, False
+        self.ask(session, anchor)
+
+    def drain(self, session: Session, anchor: State) -> None:
+        if session.anchor is anchor:
+            self.bind(session, None)
+            target = self.choose(anchor, session)
+            if target:
+                self.send(session, target, self.admit)
+            else:
+                self.discover(session)
 
     def begin(self, session: Session) -> None:
         self.demand += session.rate
-        self.place(session)
+        self.discover(session)
 
     def end(self, session: Session) -> None:
         self.demand -= session.rate
         session.over = True
         self.bind(session, None)
 
-    def report_at(self, anchor: State, time: float) -> None:
-        anchor.next_report = time
-        self.at(time, self.report, anchor)
+    def report_by(self, anchor: State, time: float) -> None:
+        if time < anchor.next_report:
+            anchor.next_report = time
+            self.at(time, self.report, anchor)
+
+    def solicit(self, anchor: State) -> None:
+        earliest = max(self.now, anchor.last_report + min(self.s.report, MIN_GAP))
+        self.report_by(anchor, earliest + self.rng.uniform(0, MAX_DELAY))
 
     def report(self, anchor: State) -> None:
         if self.now != anchor.next_report or not anchor.up or anchor.leaving:
             return
-        is_new = anchor.known_until <= self.now
-        anchor.known_load, anchor.known_sessions = anchor.average, len(anchor.sessions)
-        anchor.known_at, anchor.known_until = self.now, self.now + 9 * self.s.report
-        anchor.estimates, anchor.suspected_by = {}, set()
-        self.report_at(anchor, self.now + self.s.report * self.rng.uniform(1, 3))
-        if is_new:
-            self.members_changed(anchor)
-
-    def members_changed(self, changed: State) -> None:
-        """The other anchors report soon, though not within 3 s of their last report."""
-        for a in self.anchors:
-            soon = max(self.now, a.known_at + min(self.s.report, 3)) + self.rng.uniform(0, 0.5)
-            if a is not changed and soon < a.next_report:
-                self.report_at(a, soon)
+        count = len(anchor.sessions)
+        weight = math.exp(self.now / (10 + 3 * self.s.report))      # older reports count less
+        for other in self.anchors:
+            if other is anchor:
+                continue
+            if old := other.views.get(anchor):
+                other.ended += weight * (old.sessions + old.sent - count)
+                seconds = self.now - old.reported_at
+                other.session_seconds += weight * seconds * (old.sessions + count) / 2
+            else:
+                self.solicit(other)
+            other.views[anchor] = View(anchor.average, count, count, self.now, self.now)
+        anchor.reports += 1
+        anchor.last_report, anchor.next_report = self.now, math.inf
+        anchor.known_until = self.now + 9 * self.s.report
+        interval = self.s.report * self.rng.uniform(1, 3)
+        if anchor.reports < 3:
+            interval = min(interval, MAX_INITIAL_INTERVAL)
+        self.report_by(anchor, self.now + interval)
 
     def forget(self, anchor: State) -> None:
-        anchor.known_until = 0
-        self.members_changed(anchor)
+        """The others drop an anchor that has stopped reporting, and report soon."""
+        if anchor.known_until <= self.now:
+            for other in self.anchors:
+                other.views.pop(anchor, None)
+                self.solicit(other)
 
     def boot(self, anchor: State) -> None:
         anchor.up, anchor.leaving, anchor.average = True, False, 0
-        self.report_at(anchor, self.now + self.rng.uniform(0, self.s.report))
+        anchor.reports, anchor.last_report, anchor.next_report = 0, -math.inf, math.inf
+        anchor.ended = anchor.session_seconds = 0
+        anchor.views.clear()
+        for a in self.anchors:
+            self.solicit(a)
 
     def crash(self, anchor: State) -> None:
-        anchor.up, anchor.detected_at = False, self.now + self.s.detection
-        self.at(anchor.detected_at, self.forget, anchor)
+        anchor.up = False
+        self.at(anchor.known_until, self.forget, anchor)
         for session in list(anchor.sessions):
             self.bind(session, None)
-            self.at(anchor.detected_at, self.place, session)
+            self.at(self.now + self.rng.uniform(*DETECTION), self.discover, session, anchor)
 
     def leave(self, anchor: State) -> None:
-        anchor.leaving = True
+        anchor.leaving, anchor.known_until = True, 0
         self.forget(anchor)
+        self.at(self.now + DRAIN_TIME, self.forget, anchor)     # its final advertisement
         for i, session in enumerate(anchor.sessions):
-            self.at(self.now + DRAIN_TIME * i / len(anchor.sessions), self.place, session, anchor)
+            self.at(self.now + DRAIN_TIME * i / len(anchor.sessions), self.drain, session, anchor)
 
     def schedule(self) -> None:
         s, rng = self.s, self.rng
@@ -290,16 +365,19 @@ class Model:
                 while self.queue[0][0] <= second + (tick + 0.5) * TICK:
                     self.now, _, action, arguments = heapq.heappop(self.queue)
                     action(*arguments)
+                for a in self.anchors:
+                    a.average += (max(a.rate / a.spec.capacity, 0) - a.average) * TICK / TAU
+                if second < self.s.warm_up:
+                    continue
                 for i, a in enumerate(self.anchors):
                     load = a.rate / a.spec.capacity
-                    a.average += (max(load, 0) - a.average) * TICK / TAU
-                    shares[i] += min(load, 1) / ticks
-                    if second >= self.s.warm_up:
-                        served += a.rate
-                        carried += a.rate / max(load, 1)
-                        far += a.far_rate / max(load, 1)
-                sent += self.demand * (second >= self.s.warm_up)
-                if second >= self.s.warm_up and not tick:
+                    passed = 1 / load if load > 1 else 1
+                    shares[i] += load * passed / ticks
+                    served += a.rate
+                    carried += a.rate * passed
+                    far += a.far_rate * passed
+                sent += self.demand
+                if not tick:
                     out.sessions.append([len(a.sessions) for a in self.anchors])
                     out.carried.append(shares)
         out.overflow, out.unserved = (served - carried) / sent, 1 - served / sent

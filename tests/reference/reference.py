@@ -4,6 +4,9 @@
 Both make several runs with random numbers of their own. A figure disagrees if the two means differ
 by more than chance explains, and also by more than what the model leaves out can explain.
 
+The model's sessions wait for no message, and all anchors give the same discovery reply. A small
+disagreement just after a restart may be the model's.
+
 Usage: reference.py [--all] [--self] [--seed N] PROGRAM NUMBER...
 Makes the scenarios with these numbers in the current folder, and prints one line for each
 disagreement. Exits with 1 if there is any.
@@ -31,7 +34,8 @@ SIGMAS = 4.5
 WARM_UP, PHASE, PHASES = 80, 40, 3      # events happen when the second and third phase begin
 # For each kind of figure, the difference that is no disagreement: absolute, and relative.
 TOLERANCE = {"sessions": (2.0, 0.04), "load": (0.02, 0.02), "imbalance": (0.01, 0.15),
-             "overflow": (0.004, 0.15), "unserved": (0.003, 0.3), "far": (0.01, 0.05)}
+             "overflow": (0.004, 0.15), "unserved": (0.003, 0.3), "far": (0.01, 0.05),
+             "refused": (5.0, 0.15)}
 Figures = dict[tuple[str, str], float]
 
 
@@ -66,8 +70,7 @@ def draw(number: int) -> Scenario:
         cells=tuple(site for site in range(sites or 1) for _ in range(rng.randint(1, 3))),
         count=count, length=rng.choice([0, 40, 60, 120, 600]), load=rng.randint(40, 95) / 100,
         spread=rng.choice([0, 0, 0.8, 1.2]), report=rng.choice([1, 1, 1, 3, 10]),
-        failures=tuple(failures), warm_up=WARM_UP, duration=WARM_UP + PHASES * PHASE,
-        detection=rng.choice([1, 3, 5]))
+        failures=tuple(failures), warm_up=WARM_UP, duration=WARM_UP + PHASES * PHASE)
 
 
 def text(s: Scenario) -> str:
@@ -81,8 +84,8 @@ def text(s: Scenario) -> str:
         "home-agents": {"names": "" if s.delays else names(list(s.anchors)),
                         "queue-limit": "unlimited", "signalling-priority": "on",
                         "ra-min-interval": f"{s.report} s"},
-        "mobile-nodes": {"count": s.count, "session-length": f"{s.length} s",
-                         "discovery": "direct", "failure-detection": f"{s.detection} s",
+        "mobile-nodes": {"count": s.count, "session-length": f"{s.length} s", "lifetime": "16 s",
+                         "max-timeout": "2 s", "discovery": "direct",
                          "start-window": f"{flows.START_WINDOW} s"},
         "access": {"routers": len(s.cells), "l2-delay": "0 s", "movement-detection": "0 s"},
         "mobility": {"placement": "cells"},
@@ -109,8 +112,8 @@ def text(s: Scenario) -> str:
 
 
 def simulate(program: str, s: Scenario, file: Path, seed: int) -> tuple[Scenario, list[Outcome]]:
-    """Runs mip6sim. Also returns the scenario with the order of the anchors' addresses, which are
-    hashes of their names and determine the chooser."""
+    """Runs mip6sim. Also returns the scenario with the anchors' addresses, which are hashes of
+    their names and determine the chooser."""
     outcomes = []
     results = file.with_suffix(".db")
     results.unlink(missing_ok=True)
@@ -137,17 +140,17 @@ def simulate(program: str, s: Scenario, file: Path, seed: int) -> tuple[Scenario
                     if share > 0.9:             # other losses at an agent are not for its load
                         out.overflow += (new[2] - old[2]) / m["sent_packets"]
             out.unserved = m["loss_ratio"] - out.overflow
-            out.far = m["far_traffic"] or 0
+            out.far, out.refused = m["far_traffic"] or 0, m["refused_nodes"]
             outcomes.append(out)
         addresses = dict(db.execute("select name, address from node where kind = 'home-agent'"))
     results.unlink()
-    order = sorted(range(len(s.anchors)),
-                   key=lambda i: ipaddress.ip_address(addresses[s.anchors[i].name]))
-    return dataclasses.replace(s, by_address=tuple(order)), outcomes
+    anchors = tuple(dataclasses.replace(a, address=int(ipaddress.ip_address(addresses[a.name])))
+                    for a in s.anchors)
+    return dataclasses.replace(s, anchors=anchors), outcomes
 
 
 def figures(s: Scenario, out: Outcome) -> Figures:
-    found = {(kind, ""): getattr(out, kind) for kind in ("overflow", "unserved", "far")}
+    found = {(kind, ""): getattr(out, kind) for kind in ("overflow", "unserved", "far", "refused")}
     for begin in range(0, PHASES * PHASE, PHASE):
         when = f"from {s.warm_up + begin} s"
         sessions, carried = out.sessions[begin:begin + PHASE], out.carried[begin:begin + PHASE]
