@@ -11,6 +11,10 @@
  * a spread of 1.0 to 1.2. */
 static const double assumed_session_bps = 1e6, assumed_length_s = 1800, assumed_sigma = 1.1;
 
+/* The load changes only as fast as sessions are replaced, so another replication tells more than a
+ * longer run. */
+static const double usual_run_s = SIM_FITTED_WARM_UP_S + 60;
+
 typedef struct demand_fit {
     const sim_measurements *data;
     const sim_fit_request *request;
@@ -86,8 +90,9 @@ static void report_series_level(const demand_fit *fit)
         has_directions |= sim_title_has_direction(one->title);
     }
     const sim_fitted_demand *demand = fit->demand;
-    sim_fit_report(fit->texts, "throughput", "%s, the sum of %u series%s",
-                   sim_fit_rate_text(demand->bps), fit->data->series->all->len,
+    const guint n = fit->data->series->all->len;
+    sim_fit_report(fit->texts, "throughput", "%s%s%s", sim_fit_rate_text(demand->bps),
+                   n > 1 ? analysis_print(", the sum of %u series", n) : "",
                    has_directions ? " (directions are added)" : "");
     for (guint i = 0; demand->sites && i < demand->sites->len; i++) {
         const sim_measured_site *site = demand->sites->pdata[i];
@@ -179,6 +184,11 @@ static void fit_session_level(const demand_fit *fit)
     fit->demand->bps = hour->rates.all_bps;
     report_busy_hour(fit, hour->period, &fit->data->sessions_clock);
     sim_fit_report(fit->texts, "throughput", "%s", sim_fit_rate_text(hour->rates.all_bps));
+    const sim_period starts = sim_measured_sessions_span(fit->data->sessions);
+    if (fit->request->hour && starts.length_s > 0 &&
+        starts.start_s + starts.length_s < hour->period.start_s + hour->period.length_s / 2)
+        sim_fit_warn(fit->texts, "no session of the file begins in the second half of that hour or "
+                     "later. If the export ends there, the throughput is too low");
     if (hour->missing_share > 0.1)
         sim_fit_warn(fit->texts, "the file begins shortly before its busy hour. Older sessions are "
                      "missing, with an estimated %.0f %% of the traffic: export a longer time, or "
@@ -247,21 +257,20 @@ static void fit_rate_spread(const demand_fit *fit)
                      (1 + demand->duration_s / demand->length_s);
     demand->spread = sim_spread_fit(rates, n + 6 * sqrt(n) + 12);
     demand->spread_from = "fitted to the measured variance of the rates";
+    demand->measured = *rates;
     sim_fit_report(fit->texts, "heaviest tenth", "%.0f %% of the traffic; the highest rate of a "
                    "session is %s", 100 * sim_heaviest_tenth(rates),
                    sim_fit_rate_text(rates->highest_bps));
+    const double variation = sim_load_variation(rates, demand->sessions);
+    if (variation > 0.1)
+        sim_fit_report(fit->texts, "variation", "few sessions carry the traffic, so runs differ in "
+                       "throughput by %.0f %% (standard deviation), and may need more anchors than "
+                       "the measured hour did", 100 * variation);
     if (rates->all_sessions < 30)
         sim_fit_warn(fit->texts, "few sessions were present, so the spread of rates is uncertain");
     else if (fit->hour.largest_share > 0.25)
         sim_fit_warn(fit->texts, "one session has %.0f %% of the bytes of the busy hour: check its "
                      "counters, or choose another --hour", 100 * fit->hour.largest_share);
-}
-
-/* Small networks get longer runs for the same effort, since their load varies more. */
-static double fitted_run_seconds(double sessions)
-{
-    static const double session_seconds = 2e5;
-    return SIM_FITTED_WARM_UP_S + 30 * CLAMP(round(session_seconds / sessions / 30), 2, 40);
 }
 
 sim_fitted_demand *sim_demand_fit(const sim_measurements *data, const sim_fit_request *request,
@@ -283,8 +292,7 @@ sim_fitted_demand *sim_demand_fit(const sim_measurements *data, const sim_fit_re
             demand->gateways = gateways;
         fit_session_length(&fit);
     }
-    demand->duration_s = request->duration_s > 0 ? request->duration_s
-                                                 : fitted_run_seconds(demand->sessions);
+    demand->duration_s = request->duration_s > 0 ? request->duration_s : usual_run_s;
     fit_rate_spread(&fit);
     return g_steal_pointer(&demand);
 }

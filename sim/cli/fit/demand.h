@@ -11,6 +11,7 @@ enum { SIM_FITTED_WARM_UP_S = 90 };
 typedef struct sim_fitted_demand {
     double bps, sessions, length_s;
     sim_spread spread;
+    sim_rate_histogram measured;    /* the rates of sessions; empty if none were measured */
     /* Comments for the scenario, on where the values come from. */
     const char *sessions_from, *length_from, *spread_from;
     double duration_s;          /* of a run */

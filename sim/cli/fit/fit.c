@@ -58,7 +58,7 @@ const char *sim_fit_rate_text(double bps)
 {
     static const char *const prefixes[] = {"", "k", "M", "G"};
     size_t i = 0;
-    for (; bps >= 1000 && i + 1 < G_N_ELEMENTS(prefixes); i++)
+    for (; bps >= (i == 0 ? 999.5 : 999.95) && i + 1 < G_N_ELEMENTS(prefixes); i++)
         bps /= 1000;
     return i == 0 || bps >= 1000 ? analysis_print("%.0f %sbit/s", bps, prefixes[i])
                                  : analysis_print("%.4g %sbit/s", bps, prefixes[i]);
@@ -78,6 +78,12 @@ bool sim_fit(const sim_fit_request *request, const char *path, sim_fit_texts *te
     if (!demand)
         return false;
     sim_fitted_anchors anchors = sim_anchors_assume(demand, request);
+    const double too_fast = sim_share_above(&demand->measured, anchors.capacity_bps);
+    if (too_fast > 0.001)
+        sim_fit_warn(texts, "some measured sessions are faster than an anchor of %s, and would "
+                     "lose %.2g %% of all traffic with any number of anchors. The fitted scenario "
+                     "may lose less: check the capacity, and the counters of very short sessions",
+                     sim_fit_rate_text(anchors.capacity_bps), 100 * too_fast);
     sim_fitted_scenario_write(demand, &anchors, request, path, texts);
     g_free(anchors.counts);
     return true;

@@ -20,6 +20,7 @@ typedef struct sim_fit_texts {
     GString *report;            /* what was understood, a line for each fact */
     GPtrArray *warnings;        /* char *, owned */
     char *next;                 /* a command to go on with; owned */
+    gsize scale_at;             /* where `scale` belongs in the scenario; 0: it needs none */
 } sim_fit_texts;
 
 sim_fit_texts *sim_fit_texts_new(void);
@@ -29,6 +30,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(sim_fit_texts, sim_fit_texts_free)
 /* path: of the scenario, for the commands in its comments. */
 bool sim_fit(const sim_fit_request *request, const char *path, sim_fit_texts *texts,
              GError **error);
+/* Makes the scenario simulate one session in `scale`. */
+void sim_fit_set_scale(sim_fit_texts *texts, int64_t scale);
 
 /* ---- for the parts of the fit --------------------------------------------------------------- */
 

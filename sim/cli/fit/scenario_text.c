@@ -9,6 +9,9 @@
 #include "sim/cli/scenario_lines.h"
 #include "sim/common/say.h"
 
+/* A run of this many sessions takes about a second. Larger networks get a sample. */
+enum { MANY_SESSIONS = 10000 };
+
 typedef struct fitted_text {
     const sim_fitted_demand *demand;
     const sim_fitted_anchors *anchors;
@@ -26,13 +29,17 @@ static void put_comment_lines(GString *out, const char *text)
 static void put_fitted_head(const fitted_text *t, const char *path, sim_fit_texts *texts)
 {
     const bool has_sites = t->demand->sites;
-    const char *file = sim_cli_quote(path);
+    g_autofree char *name = g_path_get_basename(path);
     guint most = 0;
     for (guint i = 0; i < (has_sites ? t->demand->sites->len : 1); i++)
         most = MAX(most, t->anchors->counts[i]);
     const char *rules = has_sites ? "assign:nearest-with-room,assign:least-load"
                                   : "assign:round-robin,assign:least-load,assign:better-of-two";
-    texts->next = g_strdup_printf("mip6sim compare %s -p %s", file, rules);
+    /* Runs of a small network differ much, and are quick. */
+    g_autofree char *options = g_strconcat(t->demand->sessions < MANY_SESSIONS ? "-r 20 " : "",
+                                           "-p ", rules, NULL);
+    texts->next = g_strdup_printf("mip6sim compare %s %s", sim_cli_quote(path), options);
+    const char *file = sim_cli_quote(name);
     g_string_append(t->out, "# The busy hour of measured demand, fitted by `mip6sim new --from`.\n"
                             "# Anchors are home agents here, and sessions are mobile nodes.\n#\n");
     put_comment_lines(t->out, texts->report->str);
@@ -44,9 +51,9 @@ static void put_fitted_head(const fitted_text *t, const char *path, sim_fit_text
     }
     g_string_append_printf(
         t->out, "#\n# The measurements do not give the values marked ASSUMED: correct them. Then:\n"
-        "#\n#   %s\n#   mip6sim plan %s --vary %s..%u%s --failures %s "
+        "#\n#   mip6sim compare %s %s\n#   mip6sim plan %s --vary %s..%u%s --failures %s "
         "--require 'loss_ratio<0.1 %%'\n",
-        texts->next, file, has_sites ? "'site *.agents=1" : "home-agents.count=2", 2 * most + 4,
+        file, options, file, has_sites ? "'site *.agents=1" : "home-agents.count=2", 2 * most + 4,
         has_sites ? "'" : "", has_sites ? "site" : "1");
 }
 
@@ -115,17 +122,29 @@ static guint put_fitted_sites(const fitted_text *t)
     return first;
 }
 
-static void put_fitted_sessions(const fitted_text *t)
+static void put_fitted_sessions(const fitted_text *t, sim_fit_texts *texts)
 {
     const sim_fitted_demand *demand = t->demand;
     GString *out = t->out;
     g_string_append(out, "\n[mobile-nodes]\n");
     sim_put_key(out, "count", analysis_print("%.0f", demand->sessions),
                 analysis_print("sessions present: %s", demand->sessions_from));
+    texts->scale_at = demand->sessions >= MANY_SESSIONS ? out->len : 0;
     sim_put_key(out, "session-length", sim_fit_time_text(demand->length_s), demand->length_from);
     sim_put_key(out, "steady-start", "on", "start with sessions placed as in the steady state");
     sim_put_key(out, "discovery", "direct", "anchors have no anycast address");
     sim_put_key(out, "failure-detection", "5 s", "ASSUMED: by heartbeats");
+}
+
+void sim_fit_set_scale(sim_fit_texts *texts, int64_t scale)
+{
+    g_autoptr(GString) line = g_string_new(NULL);
+    g_autofree char *value = g_strdup_printf("%" G_GINT64_FORMAT, scale);
+    sim_put_key(line, "scale", value,
+                analysis_print("simulate one session in %s; lower it if you add anchors", value));
+    g_string_insert(texts->scenario, (gssize)texts->scale_at, line->str);
+    sim_fit_report(texts, "sample", "runs simulate one session in %s (`scale`), with the traffic "
+                   "of all", value);
 }
 
 /* site: NULL if there are no sites. */
@@ -175,7 +194,7 @@ void sim_fitted_scenario_write(const sim_fitted_demand *demand, const sim_fitted
         sim_put_key(out, "routers", analysis_print("%u", cells), "one for each cell");
     sim_put_key(out, "l2-delay", "0 s", "a session starts with its link already up");
     sim_put_key(out, "movement-detection", "0 s", NULL);
-    put_fitted_sessions(&t);
+    put_fitted_sessions(&t, texts);
     if (demand->sites)
         ANALYSIS_EACH(const sim_measured_site, site, demand->sites)
             put_fitted_traffic(&t, site->name, site->bps);

@@ -33,6 +33,14 @@ double sim_heaviest_tenth(const sim_rate_histogram *histogram)
     return bps / histogram->all_bps;
 }
 
+double sim_share_above(const sim_rate_histogram *histogram, double bps)
+{
+    double above = 0;
+    for (int bin = 0; bin < SIM_RATE_BINS; bin++)
+        above += fmax(histogram->bps[bin] - histogram->sessions[bin] * bps, 0);
+    return above > 0 ? above / histogram->all_bps : 0;
+}
+
 /* These are the quantiles of model_rates_lognormal. Below the heaviest ones, one quantile stands
  * for several. */
 void sim_spread_rates(sim_spread spread, double n, double mean_bps, sim_rate_histogram *rates)
@@ -62,6 +70,12 @@ static double typical_rate(const sim_rate_histogram *histogram, double power, do
             sum += histogram->bps[bin] *
                    pow(fmin(histogram->bps[bin] / histogram->sessions[bin], most_bps), power);
     return pow(sum / histogram->all_bps, 1 / power);
+}
+
+double sim_load_variation(const sim_rate_histogram *histogram, double n)
+{
+    const double mean_bps = histogram->all_bps / histogram->all_sessions;
+    return sqrt(typical_rate(histogram, 1, INFINITY) / mean_bps / n);
 }
 
 /* Finds the sigma that gives the measured variance of the load. Returns by what factor, as a

@@ -20,6 +20,10 @@ typedef struct sim_spread {
 void sim_rate_histogram_add(sim_rate_histogram *histogram, double bps, double weight);
 /* The share of the traffic that belongs to the tenth of the sessions with the highest rates. */
 double sim_heaviest_tenth(const sim_rate_histogram *histogram);
+/* The share of the traffic by which single sessions exceed this rate. */
+double sim_share_above(const sim_rate_histogram *histogram, double bps);
+/* The coefficient of variation of the total rate of a Poisson number of sessions, with mean n. */
+double sim_load_variation(const sim_rate_histogram *histogram, double n);
 /* n: the number of sessions among which a run of the measured size would divide the traffic. */
 sim_spread sim_spread_fit(const sim_rate_histogram *histogram, double n);
 /* The rates that a run gives to n sessions. */
