@@ -72,8 +72,8 @@ static void check_series_samples(const demand_fit *fit)
     if (all_rise && most_samples >= 12)
         sim_fit_warn(fit->texts, "the series only rise, as counters do. They were read as rates; "
                      "if they are counters, export their rate instead");
-    if (most_samples > 1 && most_samples * 2 * SIM_HOUR_S <= series->last_s - series->first_s +
-                                                                 2 * SIM_HOUR_S)
+    if (most_samples > 1 &&
+        (double)(most_samples - 1) * 2 * SIM_HOUR_S <= series->last_s - series->first_s)
         sim_fit_warn(fit->texts, "the samples are hours apart on average, so the true busy hour "
                      "may be higher: export them at a finer resolution");
     if (missing > 0)
