@@ -114,6 +114,23 @@ static scaling_effect effect_of_scaling(const analysis_comparison *c, const anal
     return (scaling_effect){sum.real / MAX(n, 1), sum.scaled / MAX(n, 1)};
 }
 
+/* A value that scaling has halved or doubled is inconclusive, unless its error is larger still. A
+ * delay is so from a change of a quarter, whatever its error: longer service times then dominate
+ * it, and magnify every error in the length of a queue. */
+static void judge_tolerance(finding *f, const struct tolerance *t, const analysis_comparison *c)
+{
+    const analysis_sample *error = &f->modes.difference;
+    const double allowed = MAX(t->relative * fabs(f->modes.a.mean), t->absolute);
+    const scaling_effect e = effect_of_scaling(c, f->metric, f->policy);
+    const bool is_delay = g_str_has_prefix(t->metric, "delay_");
+    const double change = fabs(e.scaled - e.real);
+    const bool is_changed = change > MAX((is_delay ? 0.25 : 1) * MIN(e.real, e.scaled), allowed);
+    f->fails = is_changed ? !is_delay && exceeds(error, allowed + change) : exceeds(error, allowed);
+    f->words = f->fails ? "OUTSIDE the tolerance"
+               : is_changed ? SCALING_WORDS
+               : fabs(error->mean) > allowed ? "inconclusive" : "within tolerance";
+}
+
 /* Lower rates lengthen service times, and smaller buffers overflow sooner. Fluid mode may be wrong
  * about what this adds to a value, so an error up to that size says nothing about real rates. */
 static double worsened_by_scaling(const analysis_comparison *c, const analysis_compared *m,
@@ -121,19 +138,6 @@ static double worsened_by_scaling(const analysis_comparison *c, const analysis_c
 {
     const scaling_effect e = effect_of_scaling(c, m, policy);
     return fmax(0, m->better > 0 ? e.real - e.scaled : e.scaled - e.real);
-}
-
-static void judge_tolerance(finding *f, const struct tolerance *t, const analysis_comparison *c)
-{
-    const analysis_sample *error = &f->modes.difference;
-    const double allowed = MAX(t->relative * fabs(f->modes.a.mean), t->absolute);
-    const scaling_effect e = effect_of_scaling(c, f->metric, f->policy);
-    /* That the modes agree says little about a value that scaling has halved or doubled. */
-    const bool is_unlike = fabs(e.scaled - e.real) > MAX(MIN(e.real, e.scaled), allowed);
-    f->fails = exceeds(error, allowed + worsened_by_scaling(c, f->metric, f->policy));
-    f->words = f->fails ? "OUTSIDE the tolerance"
-               : is_unlike || exceeds(error, allowed) ? SCALING_WORDS
-               : fabs(error->mean) > allowed ? "inconclusive" : "within tolerance";
 }
 
 /* A verdict is contradicted only if the modes differ significantly in the difference between the

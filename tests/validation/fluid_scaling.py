@@ -3,9 +3,9 @@
 
 Usage: fluid_scaling.py PROGRAM DIRECTORY
 
-Runs at the real rates decide whether a scenario is outside, as in fluid.py. Scenarios are small and
-the check is short, so that such runs are affordable. Every second scenario has a known weakness of
-fluid mode. Environment: SEED draws other scenarios, and DRAWS sets their number.
+Runs of its own policy at the real rates decide whether a scenario is outside, as in fluid.py.
+Scenarios are small and the check is short, so that such runs are affordable. Every second scenario
+has a known weakness of fluid mode. SEED draws other scenarios, and DRAWS sets their number.
 SPDX-License-Identifier: GPL-3.0-or-later
 """
 
@@ -73,15 +73,15 @@ def is_outside(program: str, file: pathlib.Path, policy: str) -> bool:
 
 
 def check_answer(program: str, file: pathlib.Path) -> tuple[str, int]:
-    """What the check says of the scenario's own policy, and the reduction that it chose."""
+    """What the check says of the scenario, and the reduction that it chose."""
     out = file.with_suffix('.compare.db')
     out.unlink(missing_ok=True)
     check = json.loads(fluid.call(
         [program, 'compare', str(file), '-p', ','.join(fluid.policies_of(file)), '-o', str(out),
          '--check-fluid', '--check-time', CHECK_TIME, '--json'], 1))['fluid_check']
-    own = [row for row in check['rows'] if row['policy'] == check['rows'][0]['policy']]
-    return ('alarm' if any(row['fails'] for row in own) else
-            'passed' if all(row['words'] == 'within tolerance' for row in own) else
+    values = [row for row in check['rows'] if not row['minus_baseline']]
+    return ('alarm' if any(row['fails'] for row in check['rows']) else
+            'passed' if all(row['words'] == 'within tolerance' for row in values) else
             'inconclusive'), check['scale']
 
 
