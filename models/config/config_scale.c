@@ -9,6 +9,7 @@
 #include "models/config/config_nodes.h"
 #include "models/config/config_sites.h"
 #include "models/config/config_system.h"
+#include "models/config/config_threats.h"
 #include "models/config/server.h"
 #include "models/mobility/mobility.h"
 #include "models/traffic/traffic.h"
@@ -81,6 +82,7 @@ char *model_scale_obstacle(const model_settings *s)
         {s->ipsec->on, "[ipsec], whose handshakes queue per session"},
         {s->system->kind != MODEL_SYSTEM_NONE, "[system], which synchronises each binding"},
         {sim_config_instance(s->config, "threat", 0), "[threat NAME]"},
+        {s->defence->dhaad_limit == MODEL_DHAAD_BY_PREFIX, "dhaad-limit = prefix of [defence]"},
         {sim_config_instance(s->config, "loss", 0), "[loss NAME], which drops single packets"},
         {s->correspondents->max_bindings > 0, "max-bindings of [correspondents]"},
         {s->record.per_node, "per-mobile-node of [record]"}};
