@@ -4,8 +4,9 @@
 Both make several runs with random numbers of their own. A figure disagrees if the two means differ
 by more than chance explains, and also by more than what the model leaves out can explain.
 
-The model's sessions wait for no message, and all anchors give the same discovery reply. A small
-disagreement just after a restart may be the model's.
+The model omits the router's address resolution queue, from which a restarted anchor gets waiting
+registrations before it knows any other anchor. A small disagreement after a restart is the model's
+if it disappears with `resolution-queue = 1 packets` in [home-link].
 
 Usage: reference.py [--all] [--self] [--seed N] PROGRAM NUMBER...
 Makes the scenarios with these numbers in the current folder, and prints one line for each
