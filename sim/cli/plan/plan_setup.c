@@ -32,11 +32,26 @@ static sim_config *parse_with_overrides(const sim_plan_setup *s, guint policy,
                             (const sim_override *)(void *)overrides->data, overrides->len, errors);
 }
 
+/* The scale that plan would choose if the scenario had none; 0 if it would not sample. */
+static int64_t scale_without_own(const sim_plan_setup *s, guint policy, const GPtrArray *overrides)
+{
+    g_autoptr(GPtrArray) without = g_ptr_array_new_with_free_func(g_free);
+    add_copies(without, overrides);
+    g_ptr_array_add(without, g_strdup("mobile-nodes.scale=1"));
+    g_autoptr(sim_config) config = parse_with_overrides(s, policy, without);
+    return config && sim_plan_scale_for(config, 1) > 1 ? sim_plan_scale_for(config, s->enlarged)
+                                                       : 0;
+}
+
 /* Append the scale that suits the network of these overrides, if plan chooses it. */
 static void add_scale(const sim_plan_setup *s, guint policy, GPtrArray *overrides)
 {
-    g_autoptr(sim_config) config = s->enlarged ? parse_with_overrides(s, policy, overrides) : NULL;
-    const int64_t scale = config ? sim_plan_scale_for(config, s->enlarged) : 0;
+    if (s->enlarged == 0)
+        return;
+    g_autoptr(sim_config) config = parse_with_overrides(s, policy, overrides);
+    int64_t scale = config ? sim_plan_scale_for(config, s->enlarged) : 0;
+    if (scale == 0)     /* the scenario's sample may be too small for these agents or this policy */
+        scale = scale_without_own(s, policy, overrides);
     if (scale > 0)
         g_ptr_array_add(overrides, g_strdup_printf("mobile-nodes.scale=%" G_GINT64_FORMAT, scale));
 }
