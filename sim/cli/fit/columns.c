@@ -209,7 +209,7 @@ static bool is_data_row(const sim_columns *columns, const sim_row *row)
     for (size_t i = 0; i < G_N_ELEMENTS(timed) && row->n > 1; i++) {
         sim_notation notation = {0};
         double seconds;
-        const char *cell = sim_row_cell(row, columns->first[timed[i]]);
+        const char *cell = sim_row_text(row, columns->first[timed[i]]);
         if (sim_cell_time(&notation, cell, 0, &seconds) != SIM_CELL_EMPTY &&
             (notation.has_clock || g_ascii_isdigit(*cell)))
             return true;

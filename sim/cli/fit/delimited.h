@@ -29,7 +29,7 @@ bool sim_delimited_fail(const sim_delimited *text, int64_t line, GError **error,
                         const char *format, ...) G_GNUC_PRINTF(4, 5);
 
 /* The empty string if the row has no such cell. */
-static inline const char *sim_row_cell(const sim_row *row, int column)
+static inline const char *sim_row_text(const sim_row *row, int column)
 {
     return column >= 0 && (guint)column < row->n ? row->cells[column] : "";
 }

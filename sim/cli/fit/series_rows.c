@@ -85,7 +85,7 @@ static void choose_series_columns(series_reader *r, const sim_row *first)
     for (int i = 0; i < (int)columns->all->len; i++) {
         const sim_column *column = sim_column_at(columns, i);
         const sim_role role = column->role;
-        const bool is_text = is_text_cell(sim_row_cell(first, i));
+        const bool is_text = is_text_cell(sim_row_text(first, i));
         if (role == SIM_ROLE_TIME || role == SIM_ROLE_DATE || !*column->title)
             continue;
         if (role == SIM_ROLE_NAME || role == SIM_ROLE_GATEWAY || role == SIM_ROLE_USER) {
@@ -116,7 +116,7 @@ static void ask_for_rate_unit(const series_reader *r, const value_column *column
 {
     sim_delimited_fail(r->source->text, r->row->line, error, "the unit of `%s` in column `%s` is "
                        "unknown: %s, or choose the columns with --column rate=TITLE",
-                       sim_row_cell(r->row, column->index), column->title,
+                       sim_row_text(r->row, column->index), column->title,
                        state == SIM_CELL_NO_UNIT
                            ? "add --unit bit/s, or Mbit/s, B/s and so on"
                            : "export rates such as `12 Mb/s`, or unformatted data with --unit");
@@ -137,7 +137,7 @@ static sim_skip parse_series_row(void *state, const sim_row *row, GError **error
     bool any = false;
     r->bad = 0;
     ANALYSIS_EACH_IN(value_column, column, r->values) {
-        const char *cell = sim_row_cell(row, column->index);
+        const char *cell = sim_row_text(row, column->index);
         sim_cell_state found = sim_cell_quantity(&r->source->notation, cell, SIM_DIMENSION_RATE,
                                                  column->unit, &column->bps);
         if (found == SIM_CELL_NO_UNIT || found == SIM_CELL_ODD_UNIT) {
@@ -169,7 +169,7 @@ static sim_throughput *series_of_value(series_reader *r, value_column *column)
     ANALYSIS_EACH_IN(const int, label, r->labels) {
         g_string_append(r->title, sim_column_at(r->source->columns, *label)->title);
         g_string_append(r->title, "=\"");
-        g_string_append(r->title, sim_row_cell(r->row, *label));
+        g_string_append(r->title, sim_row_text(r->row, *label));
         g_string_append(r->title, "\" ");
     }
     g_string_append(r->title, column->title);

@@ -34,14 +34,14 @@ void sim_measured_sessions_free(sim_measured_sessions *sessions)
 
 static const char *session_cell(const session_reader *r, sim_role role)
 {
-    return sim_row_cell(r->row, r->source->columns->first[role]);
+    return sim_row_text(r->row, r->source->columns->first[role]);
 }
 
 static sim_skip ask_for_unit(const session_reader *r, int column, const char *examples,
                              GError **error)
 {
     sim_delimited_fail(r->source->text, r->row->line, error, "the unit of `%s` in column `%s` is "
-                       "unknown: add %s", sim_row_cell(r->row, column),
+                       "unknown: add %s", sim_row_text(r->row, column),
                        sim_column_at(r->source->columns, column)->title, examples);
     return SIM_SKIP_NUMBER;
 }
@@ -69,7 +69,7 @@ static sim_skip parse_session_times(session_reader *r, GError **error)
     if (start != SIM_CELL_VALUE && (start != SIM_CELL_EMPTY || end != SIM_CELL_VALUE))
         return start == SIM_CELL_NO_UNIT || end == SIM_CELL_NO_UNIT ? SIM_SKIP_TIME_UNIT
                                                                     : SIM_SKIP_TIME;
-    const char *cell = sim_row_cell(r->row, column);
+    const char *cell = sim_row_text(r->row, column);
     sim_cell_state duration = column < 0 ? SIM_CELL_EMPTY
         : sim_cell_duration(&source->notation, cell, sim_column_at(source->columns, column)->unit,
                             &duration_s);
@@ -114,7 +114,7 @@ static sim_skip parse_session_bytes(session_reader *r, GError **error)
         const sim_column *column = sim_column_at(columns, i);
         if (!sim_role_counts_bytes(column->role))
             continue;
-        const char *cell = sim_row_cell(r->row, i);
+        const char *cell = sim_row_text(r->row, i);
         sim_cell_state state = sim_cell_quantity(&r->source->notation, cell, SIM_DIMENSION_VOLUME,
                                                  column->unit, &bytes);
         if (state == SIM_CELL_EMPTY)

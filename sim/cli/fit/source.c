@@ -63,9 +63,9 @@ sim_cell_state sim_source_time(sim_source *source, const sim_row *row, sim_role 
     if (!sim_columns_have(columns, role))
         return SIM_CELL_EMPTY;
     const bool has_own_date = role == SIM_ROLE_END && sim_columns_have(columns, SIM_ROLE_END_DATE);
-    const char *date = sim_row_cell(row, columns->first[has_own_date ? SIM_ROLE_END_DATE
+    const char *date = sim_row_text(row, columns->first[has_own_date ? SIM_ROLE_END_DATE
                                                                      : SIM_ROLE_DATE]);
-    const char *cell = sim_row_cell(row, columns->first[role]);
+    const char *cell = sim_row_text(row, columns->first[role]);
     const double unit = sim_column_at(columns, columns->first[role])->unit;
     const size_t digits = strspn(cell, "0123456789");
     const bool is_hour = unit == 3600 && digits > 0 && !cell[digits];
