@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "mip6_policy.h"
-#include "sim/common/policy_file.h"
+#include "sim/policy_loader/policy_file.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -5,7 +5,7 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
-#include "sim/common/policy_file.h"
+#include "sim/policy_loader/policy_file.h"
 #include "sim/scenario/scenario.h"
 
 static mip6_choice stay(const mip6_view *view)

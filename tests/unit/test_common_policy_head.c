@@ -4,7 +4,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "sim/common/policy_program.h"
+#include "sim/policy_loader/policy_program.h"
 
 /* Programs are static here, because a policy that was read is never freed. */
 

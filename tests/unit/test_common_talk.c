@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "scratch.h"
-#include "sim/common/talk.h"
+#include "sim/policy_loader/talk.h"
 
 TestSuite(common_talk, .init = scratch_enter, .fini = scratch_leave);
 

@@ -2,7 +2,7 @@
  * See policy_program.h.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/common/policy_program.h"
+#include "sim/policy_loader/policy_program.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -11,7 +11,7 @@
 #include "analysis/base/json.h"
 #include "models/config/config.h"
 #include "sim/common/say.h"
-#include "sim/common/talk.h"
+#include "sim/policy_loader/talk.h"
 #include "sim/engine/file.h"
 
 typedef struct session {

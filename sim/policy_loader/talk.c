@@ -1,6 +1,6 @@
 /* See talk.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/common/talk.h"
+#include "sim/policy_loader/talk.h"
 
 #include <errno.h>
 #include <fcntl.h>

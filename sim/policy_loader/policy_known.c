@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/common/policy_file.h"
+#include "sim/policy_loader/policy_file.h"
 #include "sim/common/say.h"
 #include "sim/engine/file.h"
 #include "sim/scenario/layers.h"

@@ -1,6 +1,6 @@
 /* See policy_file.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/common/policy_file.h"
+#include "sim/policy_loader/policy_file.h"
 
 #include <dlfcn.h>
 #include <elf.h>
@@ -14,7 +14,7 @@
 #include "analysis/base/results.h"
 #include "models/config/config.h"
 #include "models/config/oracle_policy.h"
-#include "sim/common/policy_program.h"
+#include "sim/policy_loader/policy_program.h"
 #include "sim/common/say.h"
 #include "sim/engine/file.h"
 #include "sim/scenario/scenario.h"

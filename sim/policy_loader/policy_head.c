@@ -5,8 +5,8 @@
 
 #include "mip6.h"
 #include "models/config/config.h"
-#include "sim/common/policy_file.h"
-#include "sim/common/policy_program.h"
+#include "sim/policy_loader/policy_file.h"
+#include "sim/policy_loader/policy_program.h"
 #include "sim/engine/nearest.h"
 #include "sim/scenario/value.h"
 

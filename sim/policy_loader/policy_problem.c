@@ -5,8 +5,8 @@
 
 #include "mip6.h"
 #include "models/config/config.h"
-#include "sim/common/policy_file.h"
-#include "sim/common/policy_program.h"
+#include "sim/policy_loader/policy_file.h"
+#include "sim/policy_loader/policy_program.h"
 #include "sim/scenario/value.h"
 
 enum { MAX_NAME = 64, MAX_KEYS = 256, MAX_CHOICES = 64, MAX_CONFIG = 65536 };
