@@ -4,19 +4,19 @@
 #include <math.h>
 
 #include "analysis/base/json.h"
-#include "sim/cli/plan/plan_answer.h"
-#include "sim/cli/plan/plan_bottleneck.h"
+#include "sim/capacity/answer.h"
+#include "sim/capacity/bottleneck.h"
 #include "sim/cli/plan/plan_output.h"
 #include "sim/cli/table.h"
 
-static void put_json_mean(analysis_results *results, const sim_plan_try *t, const char *metric,
+static void put_json_mean(analysis_results *results, const capacity_try *t, const char *metric,
                           GString *out)
 {
     const analysis_sample x = sim_point_sample(results, t->run_ids, metric);
     analysis_json_number(out, metric, x.n ? x.mean : NAN);
 }
 
-static void put_json_network(analysis_results *results, const sim_plan_try *t, GString *out)
+static void put_json_network(analysis_results *results, const capacity_try *t, GString *out)
 {
     analysis_json_begin(out, 5, "network", '{');
     analysis_json_open(out, "down", '[');
@@ -34,14 +34,14 @@ static void put_json_network(analysis_results *results, const sim_plan_try *t, G
     analysis_json_close(out, "}");
 }
 
-static void put_json_try(const sim_plan_question *q, analysis_results *results,
-                         const sim_plan_try *t, GString *out)
+static void put_json_try(const capacity_question *q, analysis_results *results,
+                         const capacity_try *t, GString *out)
 {
-    g_autoptr(GPtrArray) metrics = sim_plan_required_metrics(q);
+    g_autoptr(GPtrArray) metrics = capacity_required_metrics(q);
     analysis_json_begin(out, 4, NULL, '{');
     analysis_json_text(out, "value", t->value);
     analysis_json_bool(out, "satisfied", t->asked.holds);
-    analysis_json_bool(out, "sure", sim_plan_is_significant(t));
+    analysis_json_bool(out, "sure", capacity_is_significant(t));
     analysis_json_number(out, "runs", t->run_ids->len);
     for (guint m = 0; m + 1 < metrics->len; m++)
         put_json_mean(results, t, metrics->pdata[m], out);
@@ -51,55 +51,55 @@ static void put_json_try(const sim_plan_question *q, analysis_results *results,
     analysis_json_close(out, "}");
 }
 
-static void put_json_range(const sim_plan_question *q, const sim_range *r, GString *out)
+static void put_json_range(const capacity_question *q, const capacity_range *r, GString *out)
 {
-    analysis_json_text(out, "from", r->found ? sim_plan_value(q, r->first) : NULL);
-    analysis_json_text(out, "to", r->found ? sim_plan_value(q, r->last) : NULL);
+    analysis_json_text(out, "from", r->found ? capacity_value(q, r->first) : NULL);
+    analysis_json_text(out, "to", r->found ? capacity_value(q, r->last) : NULL);
 }
 
-static void put_json_rest(const sim_plan_question *q, const sim_plan_policy *p, GString *out)
+static void put_json_rest(const capacity_question *q, const capacity_policy *p, GString *out)
 {
     analysis_json_begin(out, 3, "nearest", '{');
-    analysis_json_text(out, "value", sim_plan_value(q, p->rest->index));
+    analysis_json_text(out, "value", capacity_value(q, p->rest->index));
     analysis_json_open(out, "lost", '{');
     for (int i = 0; i < ANALYSIS_N_OCCASIONS; i++)
         analysis_json_number(out, analysis_occasion_name((analysis_occasion)i),
-                             sim_plan_lost_on(p->rest, (analysis_occasion)i));
+                             capacity_lost_on(p->rest, (analysis_occasion)i));
     analysis_json_close(out, "}}");
     if (!p->rest->requirements)
         return;
-    g_autofree char *limits = sim_plan_requirements_text(p->rest->requirements);
+    g_autofree char *limits = capacity_requirements_text(p->rest->requirements);
     analysis_json_begin(out, 3, "eased", '{');
     analysis_json_text(out, "require", limits);
     put_json_range(q, &p->eased, out);
     analysis_json_close(out, "}");
 }
 
-static void put_json_policies(const sim_plan_question *q, const char *name,
+static void put_json_policies(const capacity_question *q, const char *name,
                               const GPtrArray *policies, analysis_results *results, GString *out)
 {
     analysis_json_open(out, name, '[');
-    ANALYSIS_EACH(const sim_plan_policy, p, policies) {
-        g_autoptr(GPtrArray) tried = sim_plan_tried(p);
-        g_autofree char *bottleneck = p->asked.found ? NULL : sim_plan_bottleneck(p, results);
+    ANALYSIS_EACH(const capacity_policy, p, policies) {
+        g_autoptr(GPtrArray) tried = capacity_tried(p);
+        g_autofree char *bottleneck = p->asked.found ? NULL : capacity_bottleneck(p, results);
         analysis_json_begin(out, 2, NULL, '{');
         analysis_json_text(out, "policy", p->name);
         if (p->dead_site)
             analysis_json_text(out, "dead_site", p->dead_site);
         put_json_range(q, &p->asked, out);
-        analysis_json_number(out, "load_at_limit", sim_plan_limit_load(q, p));
-        if (sim_plan_start_note(q, p))
-            analysis_json_text(out, "warning", sim_plan_start_note(q, p));
+        analysis_json_number(out, "load_at_limit", capacity_limit_load(q, p));
+        if (capacity_start_note(q, p))
+            analysis_json_text(out, "warning", capacity_start_note(q, p));
         if (p->enlarged > 0)
             analysis_json_bool(out, "sample_confirmed", !p->is_unsettled);
-        if (sim_plan_worst_failure(q, p))
-            analysis_json_text(out, "worst_failure", sim_plan_worst_failure(q, p));
+        if (capacity_worst_failure(q, p))
+            analysis_json_text(out, "worst_failure", capacity_worst_failure(q, p));
         if (bottleneck)
             analysis_json_text(out, "bottleneck", bottleneck);
         if (p->rest)
             put_json_rest(q, p, out);
         analysis_json_open(out, "tried", '[');
-        ANALYSIS_EACH(const sim_plan_try, t, tried)
+        ANALYSIS_EACH(const capacity_try, t, tried)
             put_json_try(q, results, t, out);
         analysis_json_close(out, "]}");
     }
@@ -107,7 +107,7 @@ static void put_json_policies(const sim_plan_question *q, const char *name,
 }
 
 /* With --failures site, `policies` has an answer for each site, and `any_site` the overall one. */
-static void put_json_answer(const sim_plan_answer *a, analysis_results *results, GString *out)
+static void put_json_answer(const capacity_answer *a, analysis_results *results, GString *out)
 {
     analysis_json_text(out, "key", a->question->key);
     if (a->sites->len > 0)
@@ -119,7 +119,7 @@ static void put_json_answer(const sim_plan_answer *a, analysis_results *results,
 static void put_json_years(const GPtrArray *years, analysis_results *results, GString *out)
 {
     analysis_json_open(out, "years", '[');
-    ANALYSIS_EACH(const sim_plan_answer, a, years) {
+    ANALYSIS_EACH(const capacity_answer, a, years) {
         analysis_json_begin(out, 1, NULL, '{');
         analysis_json_number(out, "year", a->year);
         analysis_json_number(out, "nodes", a->nodes);
@@ -130,16 +130,16 @@ static void put_json_years(const GPtrArray *years, analysis_results *results, GS
     analysis_json_close(out, "]");
 }
 
-void sim_plan_json(const GPtrArray *years, analysis_results *results, GString *out)
+void capacity_json(const GPtrArray *years, analysis_results *results, GString *out)
 {
-    const sim_plan_answer *first = years->pdata[0];
-    g_autoptr(GPtrArray) assumptions = sim_plan_assumptions(years, results);
+    const capacity_answer *first = years->pdata[0];
+    g_autoptr(GPtrArray) assumptions = capacity_assumptions(years, results);
     analysis_json_open(out, NULL, '{');
     if (first->question->grows)
         put_json_years(years, results, out);
     else
         put_json_answer(first, results, out);
-    g_autofree char *headroom = sim_plan_headroom_text(years);
+    g_autofree char *headroom = capacity_headroom_text(years);
     analysis_json_text(out, "headroom", headroom);
     analysis_json_texts(out, "assumptions", assumptions);
     analysis_json_close(out, "}\n");

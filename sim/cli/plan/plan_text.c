@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/cli/cli.h"
-#include "sim/cli/plan/plan_answer.h"
+#include "sim/capacity/answer.h"
 #include "sim/cli/plan/plan_output.h"
 #include "sim/cli/table.h"
 
@@ -21,12 +21,12 @@ static void add_headings(sim_text_table *table, const char *const *headings)
         sim_text_table_add(table, g_strdup(*headings));
 }
 
-static void put_policy_answer(const sim_plan_answer *a, const sim_plan_policy *p,
+static void put_policy_answer(const capacity_answer *a, const capacity_policy *p,
                               analysis_results *results, GString *out)
 {
-    g_autofree char *headline = sim_plan_headline(a->question, p, results);
+    g_autofree char *headline = capacity_headline(a->question, p, results);
     g_autofree char *dated = g_strdup_printf("Year %u, %s", a->year, headline);
-    g_autoptr(GPtrArray) details = sim_plan_details(a->question, p, results);
+    g_autoptr(GPtrArray) details = capacity_details(a->question, p, results);
     put_wrapped(2, a->question->grows ? dated : headline, out);
     ANALYSIS_EACH(const char, line, details)
         put_wrapped(4, line, out);
@@ -34,39 +34,39 @@ static void put_policy_answer(const sim_plan_answer *a, const sim_plan_policy *p
 
 static void put_years(const GPtrArray *years, GString *out)
 {
-    const sim_plan_answer *first = years->pdata[0];
+    const capacity_answer *first = years->pdata[0];
     g_autoptr(sim_text_table) table = sim_text_table_new(1);
     add_headings(table, (const char *const[]){"year", "nodes", NULL});
-    ANALYSIS_EACH(const sim_plan_policy, p, first->policies)
+    ANALYSIS_EACH(const capacity_policy, p, first->policies)
         sim_text_table_add(table, g_strdup(p->name));
-    ANALYSIS_EACH(const sim_plan_answer, a, years) {
+    ANALYSIS_EACH(const capacity_answer, a, years) {
         sim_text_table_next_row(table);
         sim_text_table_add(table, g_strdup_printf("%u", a->year));
         sim_text_table_add(table, g_strdup_printf("%.0f", a->nodes));
-        ANALYSIS_EACH(const sim_plan_policy, p, a->policies)
-            sim_text_table_add(table, sim_plan_short(a->question, p));
+        ANALYSIS_EACH(const capacity_policy, p, a->policies)
+            sim_text_table_add(table, capacity_short(a->question, p));
     }
     sim_text_table_print(table, out);
 }
 
 static void put_answers(const GPtrArray *years, analysis_results *results, GString *out)
 {
-    const sim_plan_answer *first = years->pdata[0];
-    const sim_plan_question *q = first->question;
+    const capacity_answer *first = years->pdata[0];
+    const capacity_question *q = first->question;
     if (q->grows)
         put_years(years, out);
     for (guint i = 0; i < first->policies->len; i++)
-        ANALYSIS_EACH(const sim_plan_answer, a, years)
-            if (!q->grows || sim_plan_is_news(years, a, i, results))
+        ANALYSIS_EACH(const capacity_answer, a, years)
+            if (!q->grows || capacity_is_news(years, a, i, results))
                 put_policy_answer(a, a->policies->pdata[i], results, out);
-    if (sim_plan_counts_failed(q))
-        put_wrapped(2, sim_plan_counts_failed(q), out);
-    g_autofree char *headroom = sim_plan_headroom_text(years);
+    if (capacity_counts_failed(q))
+        put_wrapped(2, capacity_counts_failed(q), out);
+    g_autofree char *headroom = capacity_headroom_text(years);
     if (headroom)
         put_wrapped(2, headroom, out);
 }
 
-GPtrArray *sim_plan_required_metrics(const sim_plan_question *q)
+GPtrArray *capacity_required_metrics(const capacity_question *q)
 {
     GPtrArray *names = g_ptr_array_new();
     ANALYSIS_EACH(const analysis_requirement, r, q->requirements)
@@ -80,7 +80,7 @@ GPtrArray *sim_plan_required_metrics(const sim_plan_question *q)
 
 /* A table whose rows begin with policy, year (with growth) and value. left: further columns that
  * are repeated if the table is too wide. */
-static sim_text_table *tries_table_new(const sim_plan_question *q, const char *value, guint left)
+static sim_text_table *tries_table_new(const capacity_question *q, const char *value, guint left)
 {
     sim_text_table *table = sim_text_table_new(2 + q->grows + left);
     sim_text_table_add(table, g_strdup("policy"));
@@ -90,8 +90,8 @@ static sim_text_table *tries_table_new(const sim_plan_question *q, const char *v
     return table;
 }
 
-static void begin_try_row(sim_text_table *table, const sim_plan_answer *a, const sim_plan_policy *p,
-                          const sim_plan_try *t)
+static void begin_try_row(sim_text_table *table, const capacity_answer *a, const capacity_policy *p,
+                          const capacity_try *t)
 {
     sim_text_table_next_row(table);
     sim_text_table_add(table, g_strdup(p->name));
@@ -101,12 +101,12 @@ static void begin_try_row(sim_text_table *table, const sim_plan_answer *a, const
 }
 
 static void add_network_cells(sim_text_table *table, analysis_results *results,
-                              const sim_plan_try *t)
+                              const capacity_try *t)
 {
-    const sim_plan_network *n = t->network;
+    const capacity_network *n = t->network;
     const analysis_sample loss = sim_point_sample(results, t->run_ids, "loss_ratio");
     sim_text_table_add(table, g_strdup_printf("%u", n->in_service));
-    sim_text_table_add(table, g_strdup(sim_plan_rate_text(n->capacity_bps)));
+    sim_text_table_add(table, g_strdup(capacity_rate_text(n->capacity_bps)));
     sim_text_table_add(table, g_strdup_printf("%.0f", n->nodes + n->crowd));
     sim_text_table_add(table, isnan(n->load) ? g_strdup("-")
                                              : g_strdup_printf("%.0f %%", 100 * n->load));
@@ -116,9 +116,9 @@ static void add_network_cells(sim_text_table *table, analysis_results *results,
 
 static void put_tries(const GPtrArray *years, analysis_results *results, GString *out)
 {
-    const sim_plan_question *q = ((const sim_plan_answer *)years->pdata[0])->question;
+    const capacity_question *q = ((const capacity_answer *)years->pdata[0])->question;
     const bool has_down = q->failures > 0 || q->by_site;
-    g_autoptr(GPtrArray) required = sim_plan_required_metrics(q);
+    g_autoptr(GPtrArray) required = capacity_required_metrics(q);
     const char *const *metrics = (const char *const *)required->pdata;
     g_autoptr(sim_text_table) verdicts = tries_table_new(q, q->key, 1);
     g_autoptr(sim_text_table) networks = tries_table_new(q, "value", has_down);
@@ -128,12 +128,12 @@ static void put_tries(const GPtrArray *years, analysis_results *results, GString
         sim_text_table_add(networks, g_strdup("down"));
     add_headings(networks, (const char *const[]){"agents", "capacity", "nodes", "load", "loss",
                                                  NULL});
-    ANALYSIS_EACH(const sim_plan_answer, a, years)
-        ANALYSIS_EACH(const sim_plan_policy, p, a->policies) {
-            g_autoptr(GPtrArray) tried = sim_plan_tried(p);
-            ANALYSIS_EACH(const sim_plan_try, t, tried) {
+    ANALYSIS_EACH(const capacity_answer, a, years)
+        ANALYSIS_EACH(const capacity_policy, p, a->policies) {
+            g_autoptr(GPtrArray) tried = capacity_tried(p);
+            ANALYSIS_EACH(const capacity_try, t, tried) {
                 begin_try_row(verdicts, a, p, t);
-                sim_text_table_add(verdicts, g_strdup(sim_plan_verdict_text(t)));
+                sim_text_table_add(verdicts, g_strdup(capacity_verdict_text(t)));
                 sim_point_cells(verdicts, results, t->run_ids, metrics);
                 begin_try_row(networks, a, p, t);
                 if (has_down)
@@ -148,18 +148,18 @@ static void put_tries(const GPtrArray *years, analysis_results *results, GString
     sim_text_table_print(networks, out);
 }
 
-static void put_costs(const sim_plan_answer *a, analysis_results *results, GString *out)
+static void put_costs(const capacity_answer *a, analysis_results *results, GString *out)
 {
     static const char *const all[] = {"peak_queue_packets", "moves_per_mn_hour",
                                       "signalling_bytes_per_mn_hour", NULL};
-    const sim_plan_policy *first = g_ptr_array_index(a->policies, 0);
+    const capacity_policy *first = g_ptr_array_index(a->policies, 0);
     /* Leave out the peak queue if there are downloads, which fill queues by themselves. */
-    const char *const *costs = all + sim_plan_has_downloads(sim_plan_nearest(first)->plan);
+    const char *const *costs = all + sim_plan_has_downloads(capacity_nearest(first)->plan);
     g_autoptr(sim_text_table) table = tries_table_new(a->question, "limit", 0);
     bool any = false;
     sim_point_headings(table, costs);
-    ANALYSIS_EACH(const sim_plan_policy, p, a->policies) {
-        const sim_plan_try *t = sim_plan_limit(a->question, p);
+    ANALYSIS_EACH(const capacity_policy, p, a->policies) {
+        const capacity_try *t = capacity_limit(a->question, p);
         if ((!p->asked.found && !p->eased.found) || t->network->scale > 1)
             continue;       /* none of these costs scales */
         begin_try_row(table, a, p, t);
@@ -173,22 +173,22 @@ static void put_costs(const sim_plan_answer *a, analysis_results *results, GStri
 }
 
 /* Say how other commands can simulate the network at each policy's limit. */
-static void put_overrides(const sim_plan_answer *a, GString *out)
+static void put_overrides(const capacity_answer *a, GString *out)
 {
     g_string_append(out, "\nTo simulate the network at the limit, add these options\n");
-    ANALYSIS_EACH(const sim_plan_policy, p, a->policies) {
+    ANALYSIS_EACH(const capacity_policy, p, a->policies) {
         g_string_append_printf(out, "  %s:", p->name);
-        ANALYSIS_EACH(const char, text, sim_plan_limit(a->question, p)->overrides)
+        ANALYSIS_EACH(const char, text, capacity_limit(a->question, p)->overrides)
             g_string_append_printf(out, " -s '%s'", text);
         g_string_append_c(out, '\n');
     }
 }
 
-void sim_plan_text(const GPtrArray *years, analysis_results *results, const char *db, GString *out)
+void capacity_text(const GPtrArray *years, analysis_results *results, const char *db, GString *out)
 {
-    const sim_plan_answer *last = years->pdata[years->len - 1];
-    g_autofree char *question = sim_plan_question_text(last->question);
-    g_autoptr(GPtrArray) assumptions = sim_plan_assumptions(years, results);
+    const capacity_answer *last = years->pdata[years->len - 1];
+    g_autofree char *question = capacity_question_text(last->question);
+    g_autoptr(GPtrArray) assumptions = capacity_assumptions(years, results);
     g_string_append_printf(out, "%s\n", question);
     put_answers(years, results, out);
     g_string_append(out, "\nAssumptions\n");

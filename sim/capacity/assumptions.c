@@ -1,0 +1,199 @@
+/* What `mip6sim plan` has assumed, as read from the networks that it simulated. See plan_output.h.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/fluid_label.h"
+#include "analysis/base/format.h"
+#include "sim/capacity/answer.h"
+#include "sim/capacity/judge.h"
+#include "sim/cli/plan/plan_output.h"
+
+static bool is_about_equal(double a, double b)
+{
+    return fabs(a - b) <= 0.005 * fmax(a, b);
+}
+
+/* low, high: the first and the last value that was tried in the first year. */
+static char *traffic_assumption(const capacity_question *q, const capacity_try *low,
+                                const capacity_try *high)
+{
+    const capacity_network *a = low->network, *b = high->network;
+    const char *each = capacity_rate_text(a->traffic_bps / fmax(a->nodes, 1));
+    const char *scaled = low->is_scaled || high->is_scaled
+        ? " `load` or `rate` of [traffic] was adjusted to that." : "";
+    if (q->grows || (a->nodes != b->nodes &&
+                     is_about_equal(a->traffic_bps * b->nodes, b->traffic_bps * a->nodes)))
+        return g_strdup_printf("Traffic grows with the number of nodes: each offers %s on average, "
+                               "as in the scenario.%s", each, scaled);
+    if (is_about_equal(a->traffic_bps, b->traffic_bps))
+        return g_strdup_printf("The offered traffic is %s with each value, as in the scenario.%s",
+                               capacity_rate_text(a->traffic_bps), scaled);
+    return g_strdup_printf("The offered traffic is %s with %s, and %s with %s.%s",
+                           capacity_rate_text(a->traffic_bps), low->value,
+                           capacity_rate_text(b->traffic_bps), high->value, scaled);
+}
+
+static char *failure_assumption(const capacity_question *q, const capacity_policy *p,
+                                const capacity_try *t)
+{
+    GString *out = g_string_new(NULL);
+    if (q->by_site)
+        g_string_append(out, "The agents of a site are down for the whole run; its nodes remain.");
+    else
+        g_string_append_printf(out, "The failed agent%s down for the whole run.%s",
+                               q->failures == 1 ? " is" : "s are",
+                               capacity_n_failures(p, t->index) < 2 ? ""
+                               : " Each kind of agent was tried; the costliest failure counts.");
+    g_string_append(out, t->network->has_failures
+                    ? " The other agents fail as the scenario says."
+                    : " Loss at the moment of failure is not included.");
+    return g_string_free(out, FALSE);
+}
+
+static void add_guard_assumption(const capacity_answer *a, GPtrArray *lines)
+{
+    ANALYSIS_EACH(const capacity_policy, p, a->policies) {
+        if (p->n_stated == p->requirements->len)
+            continue;
+        g_ptr_array_add(lines, g_strdup_printf(
+            "A value that loses over %g %% of the packets is not satisfactory, since lost packets "
+            "add no load and no delay. A requirement on loss_ratio replaces this limit.",
+            100 * ANALYSIS_FAR_MORE));
+        return;
+    }
+}
+
+/* Did all values give the same first run? */
+static bool runs_are_identical(const capacity_answer *a, analysis_results *results)
+{
+    ANALYSIS_EACH(const capacity_policy, p, a->policies) {
+        g_autoptr(GPtrArray) tried = capacity_tried(p);
+        g_autoptr(GArray) first_runs = g_array_new(FALSE, FALSE, sizeof(int64_t));
+        ANALYSIS_EACH(const capacity_try, t, tried)
+            g_array_append_vals(first_runs, t->run_ids->data, 1);
+        g_autofree char *ids = analysis_ids(first_runs);
+        if (tried->len < 2 || analysis_number(results, "SELECT count(DISTINCT fingerprint) FROM"
+                                                       " run WHERE run_id IN (%s)", ids) > 1)
+            return false;
+    }
+    return true;
+}
+
+static void add_agent_assumptions(const capacity_answer *a, GPtrArray *lines)
+{
+    ANALYSIS_EACH(const capacity_policy, p, a->policies) {
+        const capacity_try *t = capacity_limit(a->question, p);
+        g_autofree char *line = g_strdup_printf("Agents with %s = %s: %s.", a->question->key,
+                                                t->value, t->network->capacities);
+        if (!g_ptr_array_find_with_equal_func(lines, line, g_str_equal, NULL))
+            g_ptr_array_add(lines, g_steal_pointer(&line));
+    }
+}
+
+/* The required metrics in both modes, for each value that both have tried with the same failure. */
+static void put_both_means(const capacity_question *q, const capacity_policy *fluid,
+                           const capacity_policy *packets, GString *out)
+{
+    g_autoptr(GPtrArray) tried = capacity_tried(packets), metrics = capacity_required_metrics(q);
+    ANALYSIS_EACH(const capacity_try, t, tried) {
+        const capacity_try *u = capacity_find(fluid, t->index);
+        if (!u || g_strcmp0(u->failure->name, t->failure->name) != 0)
+            continue;
+        for (char **name = (char **)metrics->pdata; *name; name++) {
+            const analysis_metric_row *row = analysis_metric_row_find(*name);
+            const double x = capacity_mean(u, *name), y = capacity_mean(t, *name);
+            if (isnan(x) || isnan(y))
+                continue;
+            g_string_append_printf(out, " With %s, %s is %s in fluid mode and %s packet-level.",
+                                   t->value, *name, analysis_value_text(row->unit, x),
+                                   analysis_value_text(row->unit, y));
+        }
+    }
+}
+
+/* Puts the answers of both modes side by side, and says whether that of fluid mode holds. */
+static char *both_modes_text(const capacity_question *q, const capacity_policy *fluid,
+                             const capacity_policy *packets)
+{
+    const capacity_range *x = &fluid->asked, *y = &packets->asked;
+    const bool holds = x->found == y->found &&
+                       (!x->found || (x->first == y->first && x->last == y->last));
+    g_autofree char *first = capacity_short(q, fluid), *second = capacity_short(q, packets);
+    GString *out = g_string_new(NULL);
+    g_string_printf(out, "%s: the search in fluid mode gave %s; packet-level runs, which decide, "
+                    "give %s. The fluid-mode answer %s.", packets->name, first, second,
+                    holds ? "holds" : "does not hold");
+    put_both_means(q, fluid, packets, out);
+    return g_string_free(out, FALSE);
+}
+
+/* Says which mode gave the answer. */
+static void add_mode_assumption(const capacity_answer *a, const capacity_try *any,
+                                analysis_results *results, GPtrArray *lines)
+{
+    g_autofree char *ids = analysis_ids(any->run_ids), *label = analysis_fluid_label(results, ids);
+    const capacity_method *method = a->question->method;
+    if (label)
+        g_ptr_array_add(lines, g_strdup_printf("Simulated in %s. %s", label,
+            method->is_beyond_packets ? "`mip6sim compare --check-fluid` tests that at lower rates."
+                                      : "--step confirms the answer packet-level."));
+    for (guint i = 0; method->rough_steps && i < a->policies->len; i++)
+        g_ptr_array_add(lines, both_modes_text(a->question, a->rough->policies->pdata[i],
+                                               a->policies->pdata[i]));
+}
+
+/* Says which samples gave the answer, and what each of them gave where they left doubt. */
+static void add_sample_assumptions(const GPtrArray *years, GPtrArray *lines)
+{
+    const capacity_question *q = ((const capacity_answer *)years->pdata[0])->question;
+    const guint place = lines->len;
+    int64_t least = INT64_MAX, most = 1;
+    ANALYSIS_EACH(const capacity_answer, a, years)
+        ANALYSIS_EACH(const capacity_policy, p, a->policies) {
+            const int64_t scale = capacity_limit(q, p)->network->scale;
+            least = MIN(least, scale);
+            most = MAX(most, scale);
+            if (p->samples)
+                g_ptr_array_add(lines, g_strdup_printf("Samples for %s%s: %s.", p->name,
+                    q->grows ? analysis_print(" in year %u", a->year) : "", p->samples));
+        }
+    const char *size = most == 1 ? "all sessions"
+        : analysis_print("one in %s%" G_GINT64_FORMAT " sessions",
+                         least < most ? analysis_print("%" G_GINT64_FORMAT " to ", least) : "",
+                         most);
+    g_ptr_array_insert(lines, (gint)place, g_strdup_printf(
+        "The search simulated a sample of the sessions, with the traffic of all%s. The values at "
+        "the limit were simulated again with a sample at least four times as large (%s), which "
+        "decides.", q->method->assumes_steady_start ? " and a steady start" : "", size));
+}
+
+GPtrArray *capacity_assumptions(const GPtrArray *years, analysis_results *results)
+{
+    const capacity_answer *first = years->pdata[0], *last = years->pdata[years->len - 1];
+    const capacity_question *q = first->question;
+    const capacity_policy *p = first->policies->pdata[0];
+    const capacity_try *low = p->tries->pdata[0], *high = p->tries->pdata[p->tries->len - 1];
+    GPtrArray *lines = g_ptr_array_new_with_free_func(g_free);
+    add_mode_assumption(last, low, results, lines);
+    if (q->method->samples)
+        add_sample_assumptions(years, lines);
+    else if (q->method->assumes_steady_start)
+        g_ptr_array_add(lines, g_strdup("All sessions were simulated, with a steady start."));
+    add_agent_assumptions(last, lines);
+    g_ptr_array_add(lines, traffic_assumption(q, low, high));
+    if (high->network->crowd > 0)
+        g_ptr_array_add(lines, g_strdup("The traffic of the flash crowd comes on top of that."));
+    if (q->failures > 0 || q->by_site)
+        g_ptr_array_add(lines, failure_assumption(q, p, high));
+    add_guard_assumption(first, lines);
+    g_ptr_array_add(lines, g_strdup_printf(
+        "Requirements apply to means over replications of %s each, less a warm-up of %s.",
+        sim_plan_param(low->plan, "scenario.duration"),
+        sim_plan_param(low->plan, "scenario.warm-up")));
+    if (runs_are_identical(last, results))
+        g_ptr_array_add(lines, g_strdup_printf("All values gave identical runs: %s makes no "
+                                               "difference in this range.", q->key));
+    return lines;
+}

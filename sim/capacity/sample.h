@@ -1,0 +1,20 @@
+/* The samples of sessions (`scale`) with which `mip6sim plan` simulates a large network.
+ *
+ * The load of a sample varies more than that of all sessions, by the square root of the scale. So
+ * the search is followed by a confirmation, in which a sample four times as large halves that
+ * error. If the two differ by enough to matter, the sample grows again.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "sim/capacity/tries.h"
+
+enum { CAPACITY_ENLARGEMENT = 4 };
+
+/* The scale for this configuration, if its sample is `enlarged` times that of the search. 0 if the
+ * configuration is invalid. */
+int64_t capacity_scale_for(const sim_config *config, guint enlarged);
+
+/* Call after the confirmation of an answer. If that of a policy is unsettled and a larger sample is
+ * affordable, it becomes the rough answer, and the policy begins again. Returns whether one did. */
+bool capacity_enlarge_samples(capacity_answer *answer);

@@ -1,0 +1,16 @@
+/* Runs of a sample of the sessions take long. These functions leave out those that cannot change
+ * the answer. `rough` is the search that `policy` confirms, or NULL.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "sim/capacity/tries.h"
+
+/* The costliest try of a value in the rough search, if that used a sample; otherwise NULL. */
+const capacity_try *capacity_sampled_before(const capacity_policy *rough, guint index);
+/* The size of the sample for a value: see `enlarged` of capacity_setup. */
+guint capacity_enlargement_for(const capacity_question *question, const capacity_policy *policy,
+                               const capacity_policy *rough, guint index);
+/* Remove the needless ones from the new tries of a value. At least one remains. */
+void capacity_select_failures(const capacity_policy *policy, const capacity_policy *rough,
+                              GPtrArray *tries);

@@ -1,0 +1,186 @@
+/* See setup.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/capacity/setup.h"
+
+#include "sim/capacity/sample.h"
+#include "sim/common/say.h"
+
+/* Tables that the search leaves out, and those that explain losses. */
+static const char *const few_tables[] = {"record.events=off", "record.decisions=off",
+                                         "record.histograms=off", "record.fingerprints=off"};
+static const char *const history_tables[] = {"record.events=on", "record.node-history=on",
+                                             "record.histograms=off", "record.fingerprints=off"};
+
+static void add_copies(GPtrArray *to, const GPtrArray *texts)
+{
+    for (guint i = 0; texts && i < texts->len; i++)
+        g_ptr_array_add(to, g_strdup(texts->pdata[i]));
+}
+
+static sim_config *parse_with_overrides(const capacity_setup *s, guint policy,
+                                        const GPtrArray *more)
+{
+    g_autoptr(GPtrArray) errors = sim_errors_new(), texts = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GArray) overrides = g_array_new(FALSE, FALSE, sizeof(sim_override));
+    add_copies(texts, s->steps);
+    add_copies(texts, more);
+    ANALYSIS_EACH(const char, text, texts) {
+        const sim_override o = {.option = "--set", .text = text};
+        g_array_append_val(overrides, o);
+    }
+    return sim_inputs_parse(&s->inputs, s->file, s->policies->pdata[policy],
+                            (const sim_override *)(void *)overrides->data, overrides->len, errors);
+}
+
+/* The scale that plan would choose if the scenario had none; 0 if it would not sample. */
+static int64_t scale_without_own(const capacity_setup *s, guint policy, const GPtrArray *overrides)
+{
+    g_autoptr(GPtrArray) without = g_ptr_array_new_with_free_func(g_free);
+    add_copies(without, overrides);
+    g_ptr_array_add(without, g_strdup("mobile-nodes.scale=1"));
+    g_autoptr(sim_config) config = parse_with_overrides(s, policy, without);
+    return config && capacity_scale_for(config, 1) > 1 ? capacity_scale_for(config, s->enlarged)
+                                                       : 0;
+}
+
+/* Append the scale that suits the network of these overrides, if plan chooses it. */
+static void add_scale(const capacity_setup *s, guint policy, GPtrArray *overrides)
+{
+    if (s->enlarged == 0)
+        return;
+    g_autoptr(sim_config) config = parse_with_overrides(s, policy, overrides);
+    int64_t scale = config ? capacity_scale_for(config, s->enlarged) : 0;
+    if (scale == 0)     /* the scenario's sample may be too small for these agents or this policy */
+        scale = scale_without_own(s, policy, overrides);
+    if (scale > 0)
+        g_ptr_array_add(overrides, g_strdup_printf("mobile-nodes.scale=%" G_GINT64_FORMAT, scale));
+}
+
+static sim_plan *read_with_overrides(const capacity_setup *s, guint policy, const GPtrArray *more,
+                                     bool history, GPtrArray *errors)
+{
+    g_autoptr(GPtrArray) overrides = g_ptr_array_new();
+    for (size_t i = 0; i < G_N_ELEMENTS(few_tables); i++)
+        g_ptr_array_add(overrides, (gpointer)(history ? history_tables : few_tables)[i]);
+    if (s->steps)
+        g_ptr_array_extend(overrides, (GPtrArray *)s->steps, NULL, NULL);
+    g_ptr_array_extend(overrides, (GPtrArray *)more, NULL, NULL);
+    g_ptr_array_add(overrides, NULL);
+    return sim_plan_new(&s->inputs, s->file, s->policies->pdata[policy],
+                        (const char *const *)overrides->pdata, errors);
+}
+
+/* The overrides for the year and the value, which may be NULL. */
+static GPtrArray *first_overrides(const capacity_setup *s, const char *value)
+{
+    GPtrArray *overrides = g_ptr_array_new_with_free_func(g_free);
+    add_copies(overrides, s->assumed);
+    add_copies(overrides, s->grown);
+    if (value)
+        g_ptr_array_add(overrides, g_strdup(value));
+    return overrides;
+}
+
+sim_config *capacity_inspect(const capacity_setup *s, guint policy, const char *value)
+{
+    g_autoptr(GPtrArray) overrides = first_overrides(s, value);
+    add_scale(s, policy, overrides);
+    return parse_with_overrides(s, policy, overrides);
+}
+
+sim_plan *capacity_read(const capacity_setup *s, guint policy, const char *value, GPtrArray *errors)
+{
+    g_autoptr(GPtrArray) overrides = first_overrides(s, value);
+    add_scale(s, policy, overrides);
+    return read_with_overrides(s, policy, overrides, false, errors);
+}
+
+capacity_network *capacity_network_of(const sim_plan *plan, GPtrArray *errors)
+{
+    capacity_network *network = capacity_network_new(plan->config);
+    if (!network)
+        g_ptr_array_add(errors, g_error_new(SIM_CONFIG_ERROR, SIM_ERROR_CANNOT,
+                                            "plan: the mobility trace cannot be read any more"));
+    return network;
+}
+
+/* If the scenario is right without --vary, say at which value it is wrong. */
+static void add_where(const capacity_setup *s, guint policy, const char *value,
+                      const GPtrArray *errors)
+{
+    g_autoptr(GPtrArray) without = sim_errors_new();
+    sim_plan_free(capacity_read(s, policy, NULL, without));
+    for (guint i = 0; i < errors->len && without->len == 0; i++) {
+        GError *error = g_ptr_array_index(errors, i);
+        g_autofree char *said = error->message;
+        error->message = g_strdup_printf("%s (where %s)", said, value);
+    }
+}
+
+/* NULL with an error appended if the network has too few agents. */
+static GPtrArray *failures_to_try(const capacity_question *q, const model_settings *settings,
+                                  const char *dead_site, const capacity_failure *so_far,
+                                  GPtrArray *errors)
+{
+    g_autoptr(GPtrArray) failures = q->by_site
+        ? capacity_site_failures(settings, dead_site)
+        : capacity_agent_failures(settings, q->failures, so_far);
+    if (failures->len > 0)
+        return g_steal_pointer(&failures);
+    g_ptr_array_add(errors, g_error_new(
+        SIM_CONFIG_ERROR, SIM_ERROR_BAD, "--failures: %u agents cannot be down where "
+        "home-agents.count is %u", q->failures, settings->n_agents));
+    return NULL;
+}
+
+static bool configure_try(const capacity_setup *s, guint policy, capacity_try *t, GPtrArray *errors)
+{
+    add_scale(s, policy, t->overrides);
+    t->plan = read_with_overrides(s, policy, t->overrides, false, errors);
+    t->network = t->plan ? capacity_network_of(t->plan, errors) : NULL;
+    if (!t->network)
+        return false;
+    const char *const point[] = {s->question->key, t->value, "policy.name", t->plan->policy};
+    t->plan->point = g_ptr_array_new_with_free_func(g_free);
+    for (size_t i = 0; i < G_N_ELEMENTS(point); i++)
+        g_ptr_array_add(t->plan->point, g_strdup(point[i]));
+    g_ptr_array_add(t->plan->point, NULL);
+    return true;
+}
+
+GPtrArray *capacity_tries_new(const capacity_setup *s, guint policy, const char *dead_site,
+                              guint index, const capacity_failure *so_far, GPtrArray *errors)
+{
+    const char *value = s->question->values->pdata[index];
+    g_autoptr(GPtrArray) overrides = first_overrides(s, value);
+    g_autoptr(GPtrArray) tries = g_ptr_array_new_with_free_func((GDestroyNotify)capacity_try_free);
+    sim_plan *intact = capacity_read(s, policy, value, errors);
+    if (!intact) {
+        add_where(s, policy, value, errors);
+        return NULL;
+    }
+    g_autoptr(capacity_network) network = capacity_network_of(intact, errors);
+    model_settings *settings = model_settings_new(intact->config, NULL);
+    g_autoptr(GPtrArray) failures =
+        network ? failures_to_try(s->question, settings, dead_site, so_far, errors) : NULL;
+    const bool is_scaled = network && capacity_hold_traffic(s->base, network, s->times, overrides);
+    bool good = failures != NULL;
+    for (guint i = 0; good && i < failures->len; i++) {
+        capacity_try *t = capacity_try_new(s->question, index, failures->pdata[i]);
+        g_ptr_array_add(tries, t);
+        t->n_failures = failures->len;
+        t->is_scaled = is_scaled;
+        add_copies(t->overrides, overrides);
+        capacity_take_down(settings, t->failure, t->overrides);
+        good = configure_try(s, policy, t, errors);
+    }
+    model_settings_free(settings);
+    sim_plan_free(intact);
+    return good ? g_steal_pointer(&tries) : NULL;
+}
+
+sim_plan *capacity_recorded(const capacity_setup *s, guint policy, const capacity_try *t,
+                            GPtrArray *errors)
+{
+    return read_with_overrides(s, policy, t->overrides, true, errors);
+}

@@ -1,0 +1,39 @@
+/* Turns the scenario into the configurations that `mip6sim plan` tries.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "sim/capacity/tries.h"
+
+/* All members are borrowed. */
+typedef struct capacity_setup {
+    const capacity_question *question;
+    sim_inputs inputs;
+    const char *file;
+    const GPtrArray *policies;      /* of the command line, or one NULL: the scenario's own */
+    const capacity_network *base;   /* of the scenario with its own value of the key */
+    double times;                   /* traffic in this year, as a multiple of the scenario's */
+    const GPtrArray *grown;         /* char *: overrides for the nodes of this year; or NULL */
+    const GPtrArray *steps;         /* char *: overrides that choose the mode; or NULL */
+    const GPtrArray *assumed;       /* see capacity_method; may be NULL */
+    guint enlarged;                 /* size of the sample, where that of the search is 1; 0: the
+                                     * scenario decides how many sessions are simulated */
+} capacity_setup;
+
+/* Like capacity_read, but without the checks, which take long if there are millions of nodes. NULL
+ * if the scenario cannot be read. */
+sim_config *capacity_inspect(const capacity_setup *setup, guint policy, const char *value);
+/* The scenario of the setup's year under a policy. value: "KEY=VALUE"; may be NULL. NULL with
+ * errors appended. */
+sim_plan *capacity_read(const capacity_setup *setup, guint policy, const char *value,
+                        GPtrArray *errors);
+/* Like capacity_network_new. NULL with an error appended. */
+capacity_network *capacity_network_of(const sim_plan *plan, GPtrArray *errors);
+/* The tries of a value (capacity_try; freed with the array), one for each failure. dead_site, if
+ * not NULL, is the only site to fail. so_far: a partial failure to extend, or NULL. NULL with
+ * errors appended. */
+GPtrArray *capacity_tries_new(const capacity_setup *setup, guint policy, const char *dead_site,
+                              guint index, const capacity_failure *so_far, GPtrArray *errors);
+/* The configuration of a try, with the tables that explain losses. NULL with errors appended. */
+sim_plan *capacity_recorded(const capacity_setup *setup, guint policy, const capacity_try *t,
+                            GPtrArray *errors);
