@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "sim/cli/fit/fit.h"
-#include "sim/cli/fit/series_names.h"
-#include "sim/cli/fit/sessions.h"
+#include "sim/fit/fit.h"
+#include "sim/fit/series_names.h"
+#include "sim/fit/sessions.h"
 
 typedef struct sim_measurements {
     sim_measured_sessions *sessions;    /* NULL if no file has this shape */

@@ -1,6 +1,6 @@
 /* See demand.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/fit/demand.h"
+#include "sim/fit/demand.h"
 
 #include <math.h>
 

@@ -1,11 +1,11 @@
 /* See columns.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/fit/columns.h"
+#include "sim/fit/columns.h"
 
 #include <string.h>
 
 #include "analysis/base/each.h"
-#include "sim/cli/fit/notation.h"
+#include "sim/fit/notation.h"
 
 /* The header and the first time must be among so many rows. */
 enum { HEAD_ROWS = 100 };

@@ -1,12 +1,12 @@
 /* See scenario_text.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/fit/scenario_text.h"
+#include "sim/fit/scenario_text.h"
 
 #include <math.h>
 
 #include "analysis/base/each.h"
 #include "analysis/base/format.h"
-#include "sim/cli/scenario_lines.h"
+#include "sim/fit/scenario_lines.h"
 #include "sim/common/say.h"
 
 /* A run of this many sessions takes about a second. Larger networks get a sample. */

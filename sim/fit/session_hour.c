@@ -4,7 +4,7 @@
 #include <math.h>
 
 #include "analysis/base/each.h"
-#include "sim/cli/fit/sessions.h"
+#include "sim/fit/sessions.h"
 
 #define EACH_SESSION(session, sessions) \
     for (int part = 0; part < SIM_SESSION_PARTS; part++) \

@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "sim/cli/fit/notation.h"
+#include "sim/fit/notation.h"
 
 enum { DAY_S = 86400, JULIAN_DAY_OF_1970 = 719163 };
 

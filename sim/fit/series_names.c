@@ -1,6 +1,6 @@
 /* See series_names.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/fit/series_names.h"
+#include "sim/fit/series_names.h"
 
 #include <math.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* See scenario_lines.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/scenario_lines.h"
+#include "sim/fit/scenario_lines.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "sim/cli/fit/notation.h"
+#include "sim/fit/notation.h"
 
 enum { SIM_QUARTER_S = 900, SIM_HOUR_S = 3600 };
 

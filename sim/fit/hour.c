@@ -1,6 +1,6 @@
 /* See hour.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/fit/hour.h"
+#include "sim/fit/hour.h"
 
 #include <math.h>
 #include <string.h>

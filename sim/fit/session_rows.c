@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "sim/cli/fit/sessions.h"
+#include "sim/fit/sessions.h"
 
 static const double longest_session_s = 10 * 365 * 86400.0, fastest_session_bps = 1e12;
 

@@ -1,6 +1,6 @@
 /* See source.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/fit/source.h"
+#include "sim/fit/source.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
 
 #pragma once
 
-#include "sim/cli/fit/anchors.h"
+#include "sim/fit/anchors.h"
 
 /* Completes the report, and sets texts->scenario and texts->next. */
 void sim_fitted_scenario_write(const sim_fitted_demand *demand, const sim_fitted_anchors *anchors,

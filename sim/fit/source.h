@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "sim/cli/fit/columns.h"
-#include "sim/cli/fit/notation.h"
+#include "sim/fit/columns.h"
+#include "sim/fit/notation.h"
 
 /* Why a row is skipped. */
 typedef enum sim_skip {

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "sim/cli/fit/measurements.h"
+#include "sim/fit/measurements.h"
 
 /* With a steady start, this is enough for the agents' estimates of their loads to settle. */
 enum { SIM_FITTED_WARM_UP_S = 90 };

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "sim/cli/fit/delimited.h"
+#include "sim/fit/delimited.h"
 
 typedef enum sim_role {
     SIM_ROLE_NONE,

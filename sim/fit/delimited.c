@@ -1,6 +1,6 @@
 /* See delimited.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/fit/delimited.h"
+#include "sim/fit/delimited.h"
 
 #include <errno.h>
 #include <fcntl.h>

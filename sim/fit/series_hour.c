@@ -3,7 +3,7 @@
 #include <math.h>
 
 #include "analysis/base/each.h"
-#include "sim/cli/fit/series.h"
+#include "sim/fit/series.h"
 
 /* For each hour, by the quarter with which it begins. */
 typedef struct hour_sums {

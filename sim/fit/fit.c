@@ -1,10 +1,10 @@
 /* The order of the fit's steps, and its texts. See fit.h.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/fit/fit.h"
+#include "sim/fit/fit.h"
 
 #include "analysis/base/format.h"
-#include "sim/cli/fit/scenario_text.h"
+#include "sim/fit/scenario_text.h"
 #include "sim/common/say.h"
 #include "sim/engine/config.h"
 

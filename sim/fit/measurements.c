@@ -1,6 +1,6 @@
 /* See measurements.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/fit/measurements.h"
+#include "sim/fit/measurements.h"
 
 #include <string.h>
 

@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "sim/cli/fit/hour.h"
-#include "sim/cli/fit/source.h"
-#include "sim/cli/fit/spread.h"
+#include "sim/fit/hour.h"
+#include "sim/fit/source.h"
+#include "sim/fit/spread.h"
 
 /* Ten million of these take 160 MB. */
 typedef struct sim_measured_session {

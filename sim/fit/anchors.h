@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "sim/cli/fit/demand.h"
+#include "sim/fit/demand.h"
 
 typedef struct sim_fitted_anchors {
     double capacity_bps;        /* of each */

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "sim/cli/fit/hour.h"
-#include "sim/cli/fit/source.h"
+#include "sim/fit/hour.h"
+#include "sim/fit/source.h"
 
 enum { SIM_DAY_QUARTERS = 96 };
 

@@ -6,7 +6,7 @@
  * whose largest rate is then close to the largest measured one.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/fit/spread.h"
+#include "sim/fit/spread.h"
 
 #include <math.h>
 

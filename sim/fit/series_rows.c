@@ -4,8 +4,8 @@
 #include <math.h>
 
 #include "analysis/base/each.h"
-#include "sim/cli/fit/series.h"
-#include "sim/cli/fit/series_names.h"
+#include "sim/fit/series.h"
+#include "sim/fit/series_names.h"
 
 /* A day of one series takes 1.2 kB. */
 enum { MOST_SERIES_DAYS = 500000 };

@@ -1,6 +1,6 @@
 /* See anchors.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/fit/anchors.h"
+#include "sim/fit/anchors.h"
 
 #include <math.h>
 

@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "sim/cli/fit/units.h"
+#include "sim/fit/units.h"
 
 typedef enum sim_cell_state {
     SIM_CELL_VALUE,

@@ -1,6 +1,6 @@
 /* See units.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/cli/fit/units.h"
+#include "sim/fit/units.h"
 
 #include <glib.h>
 #include <math.h>

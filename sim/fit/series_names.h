@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "sim/cli/fit/series.h"
+#include "sim/fit/series.h"
 
 /* What one series measures. */
 typedef enum sim_series_kind {

@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "sim/cli/fit/notation.h"
+#include "sim/fit/notation.h"
 
 enum { MAX_DIGITS = 60 };
 
