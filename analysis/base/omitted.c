@@ -22,7 +22,7 @@ typedef struct omission {
 static const omission omissions[] = {
     {"^(small_)?download_time_", UNFINISHED_DOWNLOADS, .censored = true},
     /* A stalled download sends almost nothing, so it adds no loss, delay or load. */
-    {"^(loss_ratio|lost_packets|delay_|peak_load$|overloaded_seconds|(survivors_)?"
+    {"^(loss_ratio|lost_packets|delay_|peak_load$|overloaded_|(survivors_)?"
      "(jain|peak_to_mean)_load)", UNFINISHED_DOWNLOADS},
     {"^delay_", "lost_packets", .all = "sent_packets", .matters = 0.05,
      .predicate = "loses more packets"},

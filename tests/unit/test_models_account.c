@@ -107,6 +107,19 @@ Test(models_account, only_packets_made_after_the_warm_up_are_measured)
     fixture_clear(&f);
 }
 
+Test(models_account, icmp_errors_are_not_signalling)
+{
+    sim_packet *error = sim_packet_new(f.net.packets, 48);
+    error->len = 90;
+    error->message = MIP6_MSG_ICMP_ERROR;
+    error->created_ns = f.net.warm_up_ns;
+    model_book_originated(&f.net, &a.account, error);
+    model_consume(&f.net, &a.account, error);
+    cr_assert_eq(f.net.signalling_bytes, 0);
+    cr_assert_eq(f.net.icmp_error_bytes, 90);
+    fixture_clear(&f);
+}
+
 Test(models_account, copies_count)
 {
     sim_packet *p = flow_packet(0), *copy = sim_packet_new(f.net.packets, 48);
