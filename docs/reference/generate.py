@@ -11,10 +11,11 @@ import re
 import subprocess
 import sys
 from pathlib import Path
-from typing import Callable, Iterable
+from typing import Any, Callable, Iterable
 
 Program = Callable[..., str]
 Row = tuple[str, str]
+Key = dict[str, Any]        # An element of `list keys --json`.
 TOP = Path(__file__).resolve().parents[2]
 
 
@@ -25,13 +26,26 @@ def prose(text: str) -> str:
     return "`".join(parts)
 
 
+def grid(header: Iterable[str], rows: Iterable[Iterable[str]]) -> str:
+    """Return a Markdown table whose cells are Markdown already."""
+    titles = list(header)
+    lines = ["| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |"
+             for cells in (titles, *rows)]
+    return "\n".join([lines[0], "|---" * len(titles) + "|", *lines[1:]])
+
+
 def table(header: Row, rows: Iterable[Row]) -> str:
     """Return a Markdown table of names and their descriptions."""
-    lines = [f"| {header[0]} | {header[1]} |", "|---|---|"]
-    for name, text in rows:
-        cells = (f"`{name}`", prose(text))
-        lines.append("| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |")
-    return "\n".join(lines)
+    return grid(header, ((f"`{name}`", prose(text)) for name, text in rows))
+
+
+def contents(page: list[str], level: str) -> str:
+    """Return links to the headings of one level. A repeated heading is linked only once."""
+    titles = dict.fromkeys(part.removeprefix(f"{level} ") for part in page
+                           if part.startswith(f"{level} "))
+    return " · ".join(
+        f"[{title.strip('[]')}](#{re.sub(r'[^a-z0-9 _-]', '', title.lower()).replace(' ', '-')})"
+        for title in titles)
 
 
 def indent_of(line: str) -> int:
@@ -83,14 +97,67 @@ def commands(program: Program) -> list[str]:
     return page
 
 
+def families_of(variants: list[Key]) -> dict[str, list[str]]:
+    """Map each policy or model that has a key to the key's defaults, one for each profile."""
+    families: dict[str, list[str]] = {}
+    for key in variants:
+        families.setdefault((key["with"] or "").partition(":")[0], []).append(key["default"])
+    return families
+
+
+def default_of(variants: list[Key]) -> str:
+    key = variants[0]
+    if len({variant["default"] for variant in variants}) > 1:
+        return f"[depends on the policy](#default-of-{key['name']})"
+    if key["default_of"]:
+        return f"as `{key['default_of']}`"
+    return "not set" if key["default"] in ("", "not set") else f"`{key['default']}`"
+
+
+def key_row(variants: list[Key], all_policies: set[str]) -> list[str]:
+    """Return the cells of a key, given its entry for each policy or model that has it."""
+    key, families = variants[0], families_of(variants)
+    meaning = key["help"]
+    if key["with"] and set(families) != all_policies:
+        meaning += "; only for " + ", ".join(f"`{name}`" for name in families)
+    is_choice = key["expected"].startswith("one of") or key["expected"] == "on or off"
+    allowed = key["expected"].removeprefix("one of ") if is_choice else key["range"] or ""
+    return [f"`{key['name']}`", default_of(variants), prose(meaning), prose(allowed)]
+
+
+def defaults_by_policy(variants: list[Key]) -> list[str]:
+    """Return a table of a key's defaults, with one row for the policies that share them."""
+    sharing: dict[tuple[str, ...], list[str]] = {}
+    for family, defaults in families_of(variants).items():
+        sharing.setdefault(tuple(defaults), []).append(f"`{family}`")
+    profiles = dict.fromkeys(f"`{key['with'].partition(':')[2]}`" for key in variants)
+    rows = ([", ".join(names), *defaults] for defaults, names in sharing.items())
+    return [f"### Default of {variants[0]['name']}", grid(["policies", *profiles], rows)]
+
+
 def keys(program: Program) -> list[str]:
-    page = ["# Scenario keys",
-            "Each key of a [scenario file](../scenarios.md) is shown with its default."]
-    for lines in paragraphs_of(program("list", "keys")):
-        title, rows = split_title(lines, 2)
-        section, _, purpose = title.partition("]")
-        page += [f"## {section}]", prose(purpose), table(("key", "meaning"), rows_of(rows))]
-    return page
+    sections: dict[str, dict[str, list[Key]]] = {}
+    for key in json.loads(program("list", "keys", "--json")):
+        sections.setdefault(key["group"], {}).setdefault(key["name"], []).append(key)
+    all_policies = {name for variants in sections["policy"].values()
+                    for name in families_of(variants) if name}
+    page, varying = [], []
+    for lines, section in zip(paragraphs_of(program("list", "keys")), sections.values()):
+        header, _, purpose = split_title(lines, 2)[0].partition("]")
+        rows = (key_row(variants, all_policies) for variants in section.values())
+        page += [f"## {header}]", prose(purpose),
+                 grid(("key", "default", "meaning", "allowed"), rows)]
+        varying += [variants for variants in section.values()
+                    if len({key["default"] for key in variants}) > 1]
+    page += ["## Defaults that depend on the policy",
+             "These keys belong to `[policy]`. Find the policy in a row and its "
+             "[profile](../concepts.md#policies-and-profiles) in a column. "
+             "`mip6sim check SCENARIO --policy NAME` prints the values in effect."]
+    page += [part for variants in varying for part in defaults_by_policy(variants)]
+    return ["# Scenario keys",
+            "These are the keys of a [scenario file](../scenarios.md), by section. \"PROTOCOL 4\" "
+            "means section 4 of [PROTOCOL.md](../../proto/PROTOCOL.md), and \"draft 8\" section 8 "
+            "of [the draft](../draft-algorithm.md).", contents(page, "##"), *page]
 
 
 def labelled_entries(text: str) -> list[str]:
@@ -111,7 +178,8 @@ def labelled_entries(text: str) -> list[str]:
 
 
 def metrics(program: Program) -> list[str]:
-    return ["# Metrics", *labelled_entries(program("help", "metrics"))]
+    introduction, *entries = labelled_entries(program("help", "metrics"))
+    return ["# Metrics", introduction, contents(entries, "###"), *entries]
 
 
 def loss_causes(program: Program) -> list[str]:
