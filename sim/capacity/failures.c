@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/each.h"
+#include "analysis/base/format.h"
 #include "models/config/config_sites.h"
 #include "models/config/config_system.h"
 
@@ -185,18 +186,18 @@ int64_t capacity_down_until_ns(const model_settings *s)
     return s->scenario->duration_ns - SIM_MS_NS;
 }
 
-/* Takes ownership of the text. */
-static void add_override_once(GPtrArray *overrides, char *text)
+/* Sets a key of a section, unless an earlier call has done so. */
+static void set_once(GArray *overrides, const char *section, const char *name, const char *key,
+                     const char *value)
 {
-    if (g_ptr_array_find_with_equal_func(overrides, text, g_str_equal, NULL))
-        g_free(text);
-    else
-        g_ptr_array_add(overrides, text);
+    const sim_override *before = sim_overrides_find(overrides, section, name, key);
+    if (!before || strcmp(before->value, value) != 0)
+        sim_overrides_add(overrides, "--failures", section, name, key, "%s", value);
 }
 
 /* A section that lets a whole site fail is replaced by one for each agent that is still up. */
 static void restate_for_survivors(const model_settings *s, const model_failure *cancelled,
-                                  const capacity_failure *down, GPtrArray *overrides)
+                                  const capacity_failure *down, GArray *overrides)
 {
     static const char *const kinds[] = {"crash", "hang", "isolate", "leave"};
     for (const model_failure *f = s->failures; f < s->failures + s->n_failures; f++) {
@@ -204,43 +205,42 @@ static void restate_for_survivors(const model_settings *s, const model_failure *
         if (f->section != cancelled->section ||
             g_strv_contains((const char *const *)down->agents, agent))
             continue;
-        g_autofree char *section = g_strdup_printf("failure %s-%s", f->name, agent);
-        add_override_once(overrides, g_strdup_printf("%s.agent=%s", section, agent));
-        add_override_once(overrides, g_strdup_printf("%s.kind=%s", section, kinds[f->kind]));
-        add_override_once(overrides, g_strdup_printf("%s.at=%" PRId64 " ns", section, f->at_ns));
+        g_autofree char *name = g_strdup_printf("%s-%s", f->name, agent);
+        set_once(overrides, "failure", name, "agent", agent);
+        set_once(overrides, "failure", name, "kind", kinds[f->kind]);
+        set_once(overrides, "failure", name, "at", analysis_print("%" PRId64 " ns", f->at_ns));
         if (f->until_ns != SIM_NEVER)
-            add_override_once(overrides, g_strdup_printf("%s.until=%" PRId64 " ns", section,
-                                                         f->until_ns));
+            set_once(overrides, "failure", name, "until",
+                     analysis_print("%" PRId64 " ns", f->until_ns));
         if (!f->hang_control)
-            add_override_once(overrides, g_strdup_printf("%s.hang-control=off", section));
+            set_once(overrides, "failure", name, "hang-control", "off");
     }
 }
 
 /* An agent that is down cannot fail as the scenario says. */
 static void cancel_failures(const model_settings *s, const model_agent_settings *agent,
-                            const capacity_failure *down, GPtrArray *overrides)
+                            const capacity_failure *down, GArray *overrides)
 {
     for (size_t i = 0; i < agent->n_failures; i++) {
         const model_failure *f = &agent->failures[i];
         if (*f->name) {
-            add_override_once(overrides, g_strdup_printf("failure %s.remove=yes", f->name));
+            set_once(overrides, "failure", f->name, "remove", "yes");
             restate_for_survivors(s, f, down, overrides);
             continue;
         }
-        add_override_once(overrides, g_strdup_printf("home-agent %s.fail=", agent->name));
-        add_override_once(overrides, g_strdup_printf("home-agent %s.recover=", agent->name));
+        set_once(overrides, "home-agent", agent->name, "fail", "");
+        set_once(overrides, "home-agent", agent->name, "recover", "");
     }
 }
 
 void capacity_take_down(const model_settings *s, const capacity_failure *failure,
-                        GPtrArray *overrides)
+                        GArray *overrides)
 {
     const int64_t until_ns = capacity_down_until_ns(s);
     const bool whole = until_ns % SIM_MS_NS == 0;
     for (char **name = failure->agents; *name; name++) {
-        g_ptr_array_add(overrides, g_strdup_printf("home-agent %s.join=%" PRId64 " %s", *name,
-                                                   whole ? until_ns / SIM_MS_NS : until_ns,
-                                                   whole ? "ms" : "ns"));
+        sim_overrides_add(overrides, "--failures", "home-agent", *name, "join", "%" PRId64 " %s",
+                          whole ? until_ns / SIM_MS_NS : until_ns, whole ? "ms" : "ns");
         cancel_failures(s, g_hash_table_lookup(s->agent_by_name, *name), failure, overrides);
     }
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "models/config/config.h"
+#include "sim/scenario/override.h"
 
 /* Agents that are down for the whole run. */
 typedef struct capacity_failure {
@@ -36,4 +37,4 @@ GPtrArray *capacity_site_failures(const model_settings *settings, const char *si
 int64_t capacity_down_until_ns(const model_settings *settings);
 /* Append the overrides that take the agents down. */
 void capacity_take_down(const model_settings *settings, const capacity_failure *failure,
-                        GPtrArray *overrides);
+                        GArray *overrides);

@@ -23,17 +23,17 @@ typedef struct method_choice {
     const sim_config *own;      /* the scenario under the first policy */
 } method_choice;
 
-static GPtrArray *mode_overrides_of(const method_choice *c, const char *step)
+static GArray *mode_overrides_of(const method_choice *c, const char *step)
 {
-    GPtrArray *overrides = g_ptr_array_new_with_free_func(g_free);
-    sim_mode_overrides(c->own, step, 1, overrides);
+    GArray *overrides = sim_overrides_new();
+    sim_mode_overrides(c->own, step, 1, "--step", overrides);
     return overrides;
 }
 
 /* Estimated processor time of a run. step: NULL keeps the scenario's. */
 static double run_seconds(const method_choice *c, const char *step, guint enlarged)
 {
-    g_autoptr(GPtrArray) steps = mode_overrides_of(c, step);
+    g_autoptr(GArray) steps = mode_overrides_of(c, step);
     capacity_setup setup = c->setup;
     setup.steps = steps;
     setup.enlarged = enlarged;
@@ -45,7 +45,7 @@ static double run_seconds(const method_choice *c, const char *step, guint enlarg
 /* ---- all sessions, or a sample --------------------------------------------------------------- */
 
 /* Would the sample that confirms an answer have half of the sessions at most? */
-static bool is_large_network(const method_choice *c, const char *value)
+static bool is_large_network(const method_choice *c, const sim_override *value)
 {
     static const double SESSIONS_PER_AGENT = 8000;
     g_autoptr(sim_config) config = capacity_inspect(&c->setup, 0, value);
@@ -68,8 +68,9 @@ static const char *withheld_requirement(const capacity_question *q)
 /* Why the network has no useful sample under this policy, or NULL. Free with g_free. */
 static char *why_no_sample(const method_choice *c, guint policy)
 {
-    const GPtrArray *values = c->setup.question->values;
-    const char *value = is_large_network(c, NULL) ? NULL : values->pdata[values->len - 1];
+    const capacity_question *q = c->setup.question;
+    const sim_override *value =
+        is_large_network(c, NULL) ? NULL : capacity_varied(q, q->values->len - 1);
     g_autoptr(sim_config) config = capacity_inspect(&c->setup, policy, value);
     model_settings *s = config ? model_settings_new(config, NULL) : NULL;
     if (!s)
@@ -111,7 +112,7 @@ static void assume_steady_start(const method_choice *c)
         sim_section_given(nodes, "steady-start") ||
         strcmp(c->setup.question->key, "mobile-nodes.steady-start") == 0)
         return;
-    g_ptr_array_add(c->method->assumed, g_strdup("mobile-nodes.steady-start=on"));
+    sim_overrides_add(c->method->assumed, "plan", "mobile-nodes", "", "steady-start", "on");
     c->method->assumes_steady_start = true;
 }
 
@@ -124,7 +125,7 @@ static bool chooses_sample(const method_choice *c)
         return false;
     if (!has_own && (sim_section_given(nodes, "scale") ||
                      !(is_large_network(c, NULL) ||
-                       is_large_network(c, q->values->pdata[q->values->len - 1]))))
+                       is_large_network(c, capacity_varied(q, q->values->len - 1)))))
         return false;
     const char *withheld = withheld_requirement(q);
     if (withheld && !c->wishes->no_sample)
@@ -133,7 +134,7 @@ static bool chooses_sample(const method_choice *c)
                      "peak_load do", withheld);
     if (withheld || c->wishes->no_sample) {
         if (has_own)
-            g_ptr_array_add(c->method->assumed, g_strdup("mobile-nodes.scale=1"));
+            sim_overrides_add(c->method->assumed, "plan", "mobile-nodes", "", "scale", "1");
         if (c->wishes->no_sample)       /* so that its answer can be compared with a sample's */
             assume_steady_start(c);
         return false;
@@ -155,7 +156,8 @@ static void choose_modes(const method_choice *c)
         m->rough_steps = mode_overrides_of(c, step);
         m->final_steps = sim_is_fluid(c->own) ? mode_overrides_of(c, SIM_PACKET_LEVEL) : NULL;
     } else if (step || (m->samples && m->is_beyond_packets && !sim_is_fluid(c->own))) {
-        sim_mode_overrides(c->own, step ? step : USUAL_STEP, 1, m->assumed);
+        sim_mode_overrides(c->own, step ? step : USUAL_STEP, 1, step ? "--step" : "plan",
+                           m->assumed);
         sim_cli_note("all runs are in fluid mode (step = %s), since one at packet level would take "
                      "about %s", step ? step : USUAL_STEP, sim_effort_text(packets_s));
     } else if (packets_s > SLOW_S && !sim_is_fluid(c->own)) {
@@ -167,7 +169,7 @@ static void choose_modes(const method_choice *c)
 capacity_method *capacity_method_new(const capacity_setup *setup, const capacity_wishes *wishes)
 {
     capacity_method *m = g_new0(capacity_method, 1);
-    m->assumed = g_ptr_array_new_with_free_func(g_free);
+    m->assumed = sim_overrides_new();
     method_choice c = {.method = m, .setup = *setup, .wishes = wishes};
     c.setup.assumed = m->assumed;
     g_autoptr(sim_config) own = capacity_inspect(&c.setup, 0, NULL);
@@ -189,8 +191,8 @@ void capacity_method_free(capacity_method *m)
 {
     if (!m)
         return;
-    g_ptr_array_unref(m->assumed);
-    g_clear_pointer(&m->rough_steps, g_ptr_array_unref);
-    g_clear_pointer(&m->final_steps, g_ptr_array_unref);
+    g_array_unref(m->assumed);
+    g_clear_pointer(&m->rough_steps, g_array_unref);
+    g_clear_pointer(&m->final_steps, g_array_unref);
     g_free(m);
 }

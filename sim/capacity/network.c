@@ -218,7 +218,7 @@ static const capacity_traffic *traffic_named(const capacity_network *n, const ch
 
 /* The rates are compared per unit of `load` or `rate`, so these keys themselves can be varied. */
 bool capacity_hold_traffic(const capacity_network *base, const capacity_network *network,
-                           double times, GPtrArray *overrides)
+                           double times, GArray *overrides)
 {
     const guint before = overrides->len;
     ANALYSIS_EACH_IN(const capacity_traffic, t, network->traffic) {
@@ -230,32 +230,34 @@ bool capacity_hold_traffic(const capacity_network *base, const capacity_network 
         double change = more * (was->bps / was->amount) / (t->bps / t->amount);
         if (fabs(change - 1) <= 1e-5)
             continue;
-        g_autofree char *section = g_strconcat("traffic", *t->name ? " " : "", t->name, NULL);
-        g_ptr_array_add(overrides, t->stated == CAPACITY_BY_LOAD
-            ? g_strdup_printf("%s.load=%.4f %%", section, t->amount * change)
-            : g_strdup_printf("%s.rate=%.0f bit/s", section, t->amount * change));
+        if (t->stated == CAPACITY_BY_LOAD)
+            sim_overrides_add(overrides, "plan", "traffic", t->name, "load", "%.4f %%",
+                              t->amount * change);
+        else
+            sim_overrides_add(overrides, "plan", "traffic", t->name, "rate", "%.0f bit/s",
+                              t->amount * change);
     }
     return overrides->len > before;
 }
 
-void capacity_grow_nodes(const sim_config *config, double times, GPtrArray *overrides)
+void capacity_grow_nodes(const sim_config *config, double times, GArray *overrides)
 {
     const sim_section *section = sim_config_section(config, "mobile-nodes");
     const model_mobile_nodes_config *nodes = section->base;
     bool whole_trace = follows_trace(config) && !sim_section_given(section, "count");
     if (nodes->session_rate != SIM_NOT_SET)
-        g_ptr_array_add(overrides, g_strdup_printf("mobile-nodes.session-rate=%.6f /s",
-                                                   times * (double)nodes->session_rate / 1e6));
+        sim_overrides_add(overrides, "--growth", "mobile-nodes", "", "session-rate", "%.6f /s",
+                          times * (double)nodes->session_rate / 1e6);
     else if (model_nodes_present(config) > 0 && !whole_trace)
-        g_ptr_array_add(overrides, g_strdup_printf("mobile-nodes.count=%.0f",
-                                                   fmax(times * (double)nodes->count, 1)));
+        sim_overrides_add(overrides, "--growth", "mobile-nodes", "", "count", "%.0f",
+                          fmax(times * (double)nodes->count, 1));
     if (nodes->crowd > 0)
-        g_ptr_array_add(overrides, g_strdup_printf("mobile-nodes.crowd=%.0f",
-                                                   times * (double)nodes->crowd));
+        sim_overrides_add(overrides, "--growth", "mobile-nodes", "", "crowd", "%.0f",
+                          times * (double)nodes->crowd);
     for (size_t i = 0; (section = sim_config_instance(config, "nodes", i)); i++) {
         double count = times * (double)((const model_nodes_config *)section->base)->count;
-        g_ptr_array_add(overrides, g_strdup_printf("nodes %s.count=%.0f", section->name,
-                                                   fmax(count, 1)));
+        sim_overrides_add(overrides, "--growth", "nodes", section->name, "count", "%.0f",
+                          fmax(count, 1));
     }
 }
 

@@ -57,8 +57,8 @@ const char *capacity_rate_text(double bps);
  * sends in `base`: `load` and `rate` alone would follow the capacity, and ignore the nodes. times:
  * growth of the total traffic, or 1. Returns whether any override was needed. */
 bool capacity_hold_traffic(const capacity_network *base, const capacity_network *network,
-                           double times, GPtrArray *overrides);
+                           double times, GArray *overrides);
 /* Append overrides that multiply the number of nodes of a scenario. */
-void capacity_grow_nodes(const sim_config *config, double times, GPtrArray *overrides);
+void capacity_grow_nodes(const sim_config *config, double times, GArray *overrides);
 /* Why the key does not change what it should between two networks, or NULL. Free with g_free. */
 char *capacity_no_effect(const char *key, const capacity_network *a, const capacity_network *b);

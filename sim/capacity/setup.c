@@ -5,46 +5,39 @@
 #include "sim/capacity/sample.h"
 #include "sim/common/say.h"
 
-/* Tables that the search leaves out, and those that explain losses. */
-static const char *const few_tables[] = {"record.events=off", "record.decisions=off",
-                                         "record.histograms=off", "record.fingerprints=off"};
-static const char *const history_tables[] = {"record.events=on", "record.node-history=on",
-                                             "record.histograms=off", "record.fingerprints=off"};
-
-static void add_copies(GPtrArray *to, const GPtrArray *texts)
+/* The search records few tables. A run with `history` has those that explain losses. */
+static void add_recording(bool history, GArray *overrides)
 {
-    for (guint i = 0; texts && i < texts->len; i++)
-        g_ptr_array_add(to, g_strdup(texts->pdata[i]));
+    sim_overrides_add(overrides, "plan", "record", "", "events", history ? "on" : "off");
+    sim_overrides_add(overrides, "plan", "record", "", history ? "node-history" : "decisions",
+                      history ? "on" : "off");
+    sim_overrides_add(overrides, "plan", "record", "", "histograms", "off");
+    sim_overrides_add(overrides, "plan", "record", "", "fingerprints", "off");
 }
 
-static sim_config *parse_with_overrides(const capacity_setup *s, guint policy,
-                                        const GPtrArray *more)
+static sim_config *parse_with_overrides(const capacity_setup *s, guint policy, const GArray *more)
 {
-    g_autoptr(GPtrArray) errors = sim_errors_new(), texts = g_ptr_array_new_with_free_func(g_free);
-    g_autoptr(GArray) overrides = g_array_new(FALSE, FALSE, sizeof(sim_override));
-    add_copies(texts, s->steps);
-    add_copies(texts, more);
-    ANALYSIS_EACH(const char, text, texts) {
-        const sim_override o = {.option = "--set", .text = text};
-        g_array_append_val(overrides, o);
-    }
+    g_autoptr(GPtrArray) errors = sim_errors_new();
+    g_autoptr(GArray) overrides = sim_overrides_new();
+    sim_overrides_extend(overrides, s->steps);
+    sim_overrides_extend(overrides, more);
     return sim_inputs_parse(&s->inputs, s->file, s->policies->pdata[policy],
                             (const sim_override *)(void *)overrides->data, overrides->len, errors);
 }
 
 /* The scale that plan would choose if the scenario had none; 0 if it would not sample. */
-static int64_t scale_without_own(const capacity_setup *s, guint policy, const GPtrArray *overrides)
+static int64_t scale_without_own(const capacity_setup *s, guint policy, const GArray *overrides)
 {
-    g_autoptr(GPtrArray) without = g_ptr_array_new_with_free_func(g_free);
-    add_copies(without, overrides);
-    g_ptr_array_add(without, g_strdup("mobile-nodes.scale=1"));
+    g_autoptr(GArray) without = sim_overrides_new();
+    sim_overrides_extend(without, overrides);
+    sim_overrides_add(without, "plan", "mobile-nodes", "", "scale", "1");
     g_autoptr(sim_config) config = parse_with_overrides(s, policy, without);
     return config && capacity_scale_for(config, 1) > 1 ? capacity_scale_for(config, s->enlarged)
                                                        : 0;
 }
 
 /* Append the scale that suits the network of these overrides, if plan chooses it. */
-static void add_scale(const capacity_setup *s, guint policy, GPtrArray *overrides)
+static void add_scale(const capacity_setup *s, guint policy, GArray *overrides)
 {
     if (s->enlarged == 0)
         return;
@@ -53,44 +46,42 @@ static void add_scale(const capacity_setup *s, guint policy, GPtrArray *override
     if (scale == 0)     /* the scenario's sample may be too small for these agents or this policy */
         scale = scale_without_own(s, policy, overrides);
     if (scale > 0)
-        g_ptr_array_add(overrides, g_strdup_printf("mobile-nodes.scale=%" G_GINT64_FORMAT, scale));
+        sim_overrides_add(overrides, "plan", "mobile-nodes", "", "scale", "%" G_GINT64_FORMAT,
+                          scale);
 }
 
-static sim_plan *read_with_overrides(const capacity_setup *s, guint policy, const GPtrArray *more,
+static sim_plan *read_with_overrides(const capacity_setup *s, guint policy, const GArray *more,
                                      bool history, GPtrArray *errors)
 {
-    g_autoptr(GPtrArray) overrides = g_ptr_array_new();
-    for (size_t i = 0; i < G_N_ELEMENTS(few_tables); i++)
-        g_ptr_array_add(overrides, (gpointer)(history ? history_tables : few_tables)[i]);
-    if (s->steps)
-        g_ptr_array_extend(overrides, (GPtrArray *)s->steps, NULL, NULL);
-    g_ptr_array_extend(overrides, (GPtrArray *)more, NULL, NULL);
-    g_ptr_array_add(overrides, NULL);
-    return sim_plan_new(&s->inputs, s->file, s->policies->pdata[policy],
-                        (const char *const *)overrides->pdata, errors);
+    g_autoptr(GArray) overrides = sim_overrides_new();
+    add_recording(history, overrides);
+    sim_overrides_extend(overrides, s->steps);
+    sim_overrides_extend(overrides, more);
+    return sim_plan_new(&s->inputs, s->file, s->policies->pdata[policy], overrides, errors);
 }
 
 /* The overrides for the year and the value, which may be NULL. */
-static GPtrArray *first_overrides(const capacity_setup *s, const char *value)
+static GArray *first_overrides(const capacity_setup *s, const sim_override *value)
 {
-    GPtrArray *overrides = g_ptr_array_new_with_free_func(g_free);
-    add_copies(overrides, s->assumed);
-    add_copies(overrides, s->grown);
+    GArray *overrides = sim_overrides_new();
+    sim_overrides_extend(overrides, s->assumed);
+    sim_overrides_extend(overrides, s->grown);
     if (value)
-        g_ptr_array_add(overrides, g_strdup(value));
+        g_array_append_vals(overrides, value, 1);
     return overrides;
 }
 
-sim_config *capacity_inspect(const capacity_setup *s, guint policy, const char *value)
+sim_config *capacity_inspect(const capacity_setup *s, guint policy, const sim_override *value)
 {
-    g_autoptr(GPtrArray) overrides = first_overrides(s, value);
+    g_autoptr(GArray) overrides = first_overrides(s, value);
     add_scale(s, policy, overrides);
     return parse_with_overrides(s, policy, overrides);
 }
 
-sim_plan *capacity_read(const capacity_setup *s, guint policy, const char *value, GPtrArray *errors)
+sim_plan *capacity_read(const capacity_setup *s, guint policy, const sim_override *value,
+                        GPtrArray *errors)
 {
-    g_autoptr(GPtrArray) overrides = first_overrides(s, value);
+    g_autoptr(GArray) overrides = first_overrides(s, value);
     add_scale(s, policy, overrides);
     return read_with_overrides(s, policy, overrides, false, errors);
 }
@@ -105,15 +96,16 @@ capacity_network *capacity_network_of(const sim_plan *plan, GPtrArray *errors)
 }
 
 /* If the scenario is right without --vary, say at which value it is wrong. */
-static void add_where(const capacity_setup *s, guint policy, const char *value,
+static void add_where(const capacity_setup *s, guint policy, const sim_override *value,
                       const GPtrArray *errors)
 {
     g_autoptr(GPtrArray) without = sim_errors_new();
+    g_autofree char *where = sim_override_text(value);
     sim_plan_free(capacity_read(s, policy, NULL, without));
     for (guint i = 0; i < errors->len && without->len == 0; i++) {
         GError *error = g_ptr_array_index(errors, i);
         g_autofree char *said = error->message;
-        error->message = g_strdup_printf("%s (where %s)", said, value);
+        error->message = g_strdup_printf("%s (where %s)", said, where);
     }
 }
 
@@ -151,8 +143,8 @@ static bool configure_try(const capacity_setup *s, guint policy, capacity_try *t
 GPtrArray *capacity_tries_new(const capacity_setup *s, guint policy, const char *dead_site,
                               guint index, const capacity_failure *so_far, GPtrArray *errors)
 {
-    const char *value = s->question->values->pdata[index];
-    g_autoptr(GPtrArray) overrides = first_overrides(s, value);
+    const sim_override *value = capacity_varied(s->question, index);
+    g_autoptr(GArray) overrides = first_overrides(s, value);
     g_autoptr(GPtrArray) tries = g_ptr_array_new_with_free_func((GDestroyNotify)capacity_try_free);
     sim_plan *intact = capacity_read(s, policy, value, errors);
     if (!intact) {
@@ -170,7 +162,7 @@ GPtrArray *capacity_tries_new(const capacity_setup *s, guint policy, const char 
         g_ptr_array_add(tries, t);
         t->n_failures = failures->len;
         t->is_scaled = is_scaled;
-        add_copies(t->overrides, overrides);
+        sim_overrides_extend(t->overrides, overrides);
         capacity_take_down(settings, t->failure, t->overrides);
         good = configure_try(s, policy, t, errors);
     }

@@ -13,19 +13,19 @@ typedef struct capacity_setup {
     const GPtrArray *policies;      /* of the command line, or one NULL: the scenario's own */
     const capacity_network *base;   /* of the scenario with its own value of the key */
     double times;                   /* traffic in this year, as a multiple of the scenario's */
-    const GPtrArray *grown;         /* char *: overrides for the nodes of this year; or NULL */
-    const GPtrArray *steps;         /* char *: overrides that choose the mode; or NULL */
-    const GPtrArray *assumed;       /* see capacity_method; may be NULL */
+    const GArray *grown;            /* overrides for the nodes of this year; or NULL */
+    const GArray *steps;            /* overrides that choose the mode; or NULL */
+    const GArray *assumed;          /* see capacity_method; may be NULL */
     guint enlarged;                 /* size of the sample, where that of the search is 1; 0: the
                                      * scenario decides how many sessions are simulated */
 } capacity_setup;
 
 /* Like capacity_read, but without the checks, which take long if there are millions of nodes. NULL
  * if the scenario cannot be read. */
-sim_config *capacity_inspect(const capacity_setup *setup, guint policy, const char *value);
-/* The scenario of the setup's year under a policy. value: "KEY=VALUE"; may be NULL. NULL with
+sim_config *capacity_inspect(const capacity_setup *setup, guint policy, const sim_override *value);
+/* The scenario of the setup's year under a policy. value: of the varied key; may be NULL. NULL with
  * errors appended. */
-sim_plan *capacity_read(const capacity_setup *setup, guint policy, const char *value,
+sim_plan *capacity_read(const capacity_setup *setup, guint policy, const sim_override *value,
                         GPtrArray *errors);
 /* Like capacity_network_new. NULL with an error appended. */
 capacity_network *capacity_network_of(const sim_plan *plan, GPtrArray *errors);

@@ -140,9 +140,14 @@ capacity_range *capacity_current_range(capacity_policy *p)
 
 /* ---- tries ---------------------------------------------------------------------------------- */
 
+const sim_override *capacity_varied(const capacity_question *q, guint index)
+{
+    return &g_array_index(q->values, sim_override, index);
+}
+
 const char *capacity_value(const capacity_question *q, guint index)
 {
-    return strchr(g_ptr_array_index(q->values, index), '=') + 1;
+    return capacity_varied(q, index)->value;
 }
 
 capacity_try *capacity_try_new(const capacity_question *q, guint index,
@@ -152,7 +157,7 @@ capacity_try *capacity_try_new(const capacity_question *q, guint index,
     t->index = index;
     t->value = capacity_value(q, index);
     t->failure = capacity_failure_copy(failure);
-    t->overrides = g_ptr_array_new_with_free_func(g_free);
+    t->overrides = sim_overrides_new();
     t->run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
     return t;
 }
@@ -164,7 +169,7 @@ void capacity_try_free(capacity_try *t)
     capacity_failure_free(t->failure);
     capacity_network_free(t->network);
     sim_plan_free(t->plan);
-    g_ptr_array_unref(t->overrides);
+    g_array_unref(t->overrides);
     g_array_unref(t->run_ids);
     g_clear_pointer(&t->values, g_hash_table_unref);
     g_free(t->caveat);

@@ -31,7 +31,7 @@ typedef struct capacity_try {
     guint n_failures;           /* of its value; a confirmation tries only some of them */
     bool is_refutation;         /* the other failures are tried only if the value withstands it */
     sim_plan *plan;             /* its configuration */
-    GPtrArray *overrides;       /* char *: what turns the scenario into this configuration */
+    GArray *overrides;          /* what turns the scenario into this configuration */
     capacity_network *network;
     bool is_scaled;             /* `load` or `rate` differs from that of the scenario */
     GArray *run_ids;            /* int64_t: replications 1, 2, ... */
@@ -77,20 +77,20 @@ typedef struct capacity_policy {
     bool is_unsettled;          /* although one might change the answer */
 } capacity_policy;
 
-/* How the networks are simulated: see method.h. Arrays have overrides (char *). */
+/* How the networks are simulated: see method.h. The arrays hold overrides. */
 typedef struct capacity_method {
     bool samples;               /* the search uses a sample of the sessions, where it can */
     bool assumes_steady_start;  /* which the scenario does not ask for */
     bool is_beyond_packets;     /* packet-level runs would take too long */
-    GPtrArray *assumed;         /* for all runs */
-    GPtrArray *rough_steps;     /* fluid mode, for a search that packets confirm; or NULL */
-    GPtrArray *final_steps;     /* packet level, for that confirmation; or NULL */
+    GArray *assumed;            /* for all runs */
+    GArray *rough_steps;        /* fluid mode, for a search that packets confirm; or NULL */
+    GArray *final_steps;        /* packet level, for that confirmation; or NULL */
 } capacity_method;
 
 /* What was asked. All members are borrowed. */
 typedef struct capacity_question {
     const char *key;
-    const GPtrArray *values;    /* "KEY=VALUE", in ascending order */
+    const GArray *values;       /* sim_override, in ascending order */
     const GPtrArray *requirements;      /* analysis_requirement */
     guint failures;             /* number of agents that are down, from --failures N */
     bool by_site;               /* --failures site */
@@ -123,7 +123,8 @@ capacity_policy *capacity_search_at(const capacity_answer *answer, guint i);
 /* Free the policy's `rest`. */
 void capacity_forget_rest(capacity_policy *policy);
 
-/* "11" of "home-agents.count=11". Borrowed. */
+/* The override that gives the varied key one of its values, and that value alone. */
+const sim_override *capacity_varied(const capacity_question *question, guint index);
 const char *capacity_value(const capacity_question *question, guint index);
 /* A try without configuration and runs. */
 capacity_try *capacity_try_new(const capacity_question *question, guint index,

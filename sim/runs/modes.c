@@ -23,14 +23,6 @@ bool sim_is_fluid(const sim_config *config)
     return false;
 }
 
-static void add_mode_override(GPtrArray *overrides, const sim_section *section, const char *key,
-                              const char *value)
-{
-    g_ptr_array_add(overrides, g_strdup_printf("%s%s%s.%s=%s", section->group->name,
-                                               *section->name ? " " : "", section->name, key,
-                                               value));
-}
-
 /* Is this the size of a buffer, or a queue length that policies refer to? */
 static bool is_buffer_key(const char *name)
 {
@@ -61,28 +53,29 @@ static char *scaled_value(const sim_key *key, const char *data, int64_t scale)
 }
 
 static void scale_keys(const sim_section *section, const sim_key *keys, size_t n, const void *data,
-                       int64_t scale, GPtrArray *overrides)
+                       int64_t scale, const char *option, GArray *overrides)
 {
     for (const sim_key *key = keys; key < keys + n; key++) {
         bool is_inherited = key->def[0] == '=' && !sim_section_given(section, key->name);
         g_autofree char *value = is_inherited ? NULL : scaled_value(key, data, scale);
         if (value)
-            add_mode_override(overrides, section, key->name, value);
+            sim_overrides_add(overrides, option, section->group->name, section->name, key->name,
+                              "%s", value);
     }
 }
 
 void sim_mode_overrides(const sim_config *config, const char *step, int64_t scale,
-                        GPtrArray *overrides)
+                        const char *option, GArray *overrides)
 {
     const sim_section *at;
     for (size_t i = 0; step && (at = sim_config_instance(config, "traffic", i)); i++)
         if (((const model_traffic_class *)at->variant->impl)->gaps != MODEL_GAPS_OTHER)
-            add_mode_override(overrides, at, "step", step);
+            sim_overrides_add(overrides, option, "traffic", at->name, "step", "%s", step);
     for (size_t i = 0; scale > 1 && i < config->n_sections; i++) {
         at = &config->sections[i];
-        scale_keys(at, at->group->keys, at->group->n_keys, at->base, scale, overrides);
+        scale_keys(at, at->group->keys, at->group->n_keys, at->base, scale, option, overrides);
         if (at->variant && at->variant->n_keys > 0)
-            scale_keys(at, at->variant->keys, at->variant->n_keys, at->variant_data, scale,
+            scale_keys(at, at->variant->keys, at->variant->n_keys, at->variant_data, scale, option,
                        overrides);
     }
 }
@@ -92,11 +85,10 @@ static sim_plan *plan_in_mode(const sim_both_modes *both, guint policy, const ch
                               int64_t scale, GPtrArray *errors)
 {
     const sim_plan *plan = both->plans->pdata[policy];
-    g_autoptr(GPtrArray) overrides = g_ptr_array_new_with_free_func(g_free);
-    sim_mode_overrides(plan->config, step, scale, overrides);
-    g_ptr_array_add(overrides, NULL);
-    return sim_plan_new(both->inputs, both->file, both->inputs->policies[policy],
-                        (const char *const *)overrides->pdata, errors);
+    g_autoptr(GArray) overrides = sim_overrides_new();
+    sim_mode_overrides(plan->config, step, scale, "--check-fluid", overrides);
+    return sim_plan_new(both->inputs, both->file, both->inputs->policies[policy], overrides,
+                        errors);
 }
 
 /* Estimated processor time of one replication of all policies in one mode. */

@@ -11,10 +11,10 @@
 /* Does any [traffic] section have a `step`? */
 bool sim_is_fluid(const sim_config *config);
 
-/* Appends overrides (char *, owned by the array) that divide all rates and buffers by `scale`, and
- * set `step` in each [traffic] section that can have one. step: NULL keeps the scenario's. */
+/* Appends overrides that divide all rates and buffers by `scale`, and set `step` in each [traffic]
+ * section that can have one. step: NULL keeps the scenario's. option: what errors blame. */
 void sim_mode_overrides(const sim_config *config, const char *step, int64_t scale,
-                        GPtrArray *overrides);
+                        const char *option, GArray *overrides);
 
 /* Policies of a scenario, to be run in both modes. */
 typedef struct sim_both_modes {

@@ -8,11 +8,11 @@
 #include "sim/scenario/agents.h"
 #include "sim/scenario/lines.h"
 
-/* The group of a header with a name, if it may have one; otherwise NULL. */
+/* The group of a header whose name may select other sections; otherwise NULL. */
 static const sim_group *named_group_of(const sim_merger *m, const sim_statement *s)
 {
     const sim_group *group = sim_scenario_group(m->request->groups, m->request->n_groups, s->word);
-    return group && group->named && *s->name ? group : NULL;
+    return group && group->named && *s->name && !s->is_exact ? group : NULL;
 }
 
 static bool is_stated(const sim_merger *m, const char *word, const char *name)

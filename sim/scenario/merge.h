@@ -24,6 +24,7 @@ typedef struct sim_statement {
     int line;                   /* 0: an override */
     int layer;
     int turn;                   /* orders --set within a layer, before specificity; 0 in files */
+    bool is_exact;              /* the name is never read as a list, a range or a pattern */
     bool is_implied;            /* by a key of another section; `remove` does not discard it */
     GArray *keys;               /* sim_given */
 } sim_statement;

@@ -21,9 +21,8 @@
 /* One key and its values. */
 typedef struct sim_axis {
     const char *key;            /* "home-agents.count" */
-    const char *place;          /* "FILE:LINE", for errors */
-    const char *folder;         /* for relative paths */
-    GPtrArray *texts;           /* overrides such as "home-agents.count=3" */
+    const char *place;          /* "FILE:LINE" or an option, for errors */
+    GArray *values;             /* sim_override, one for each value of the key */
 } sim_axis;
 
 typedef struct sim_sweep {

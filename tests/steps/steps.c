@@ -51,12 +51,13 @@ static void after_event(sim_engine *engine, void *user)
 
 static sim_config *read_scenario(const char *file, const char *const *sets, size_t n)
 {
-    sim_override overrides[8];
-    sim_request request = {.file = file, .overrides = overrides, .n_overrides = n};
-    request.groups = model_groups(&request.n_groups);
-    for (size_t i = 0; i < n; i++)
-        overrides[i] = (sim_override){.option = "--set", .text = sets[i]};
     g_autoptr(GPtrArray) errors = sim_errors_new();
+    g_autoptr(GArray) overrides = sim_overrides_new();
+    for (size_t i = 0; i < n; i++)
+        sim_overrides_parse(overrides, (const char *const[]){sets[i], NULL}, errors);
+    sim_request request = {.file = file, .n_overrides = overrides->len,
+                           .overrides = (const sim_override *)(void *)overrides->data};
+    request.groups = model_groups(&request.n_groups);
     sim_config *config = sim_scenario_read(&request, errors);
     if (!config)
         g_error("%s", ((GError *)errors->pdata[0])->message);

@@ -8,6 +8,7 @@
 #include "models/config/config_sites.h"
 #include "sim/engine/list.h"
 #include "sim/scenario/scenario.h"
+#include "overrides.h"
 
 #define PICK(rand, table) (table)[g_rand_int_range(rand, 0, G_N_ELEMENTS(table))]
 
@@ -74,7 +75,7 @@ static char *agents_in(const char *path, const char *text, const char *override)
 {
     FILE *file = fopen(path, "w");
     cr_assert(file && fputs(text, file) >= 0 && fclose(file) == 0);
-    const sim_override o = {.option = "--set", .text = override};
+    const sim_override o = set_option(override);
     sim_request request = {.file = path, .overrides = &o, .n_overrides = override != NULL};
     request.groups = model_groups(&request.n_groups);
     g_autoptr(GPtrArray) errors = sim_errors_new();

@@ -3,6 +3,7 @@
 
 #include "effort.h"
 #include "scenario_tables.h"
+#include "overrides.h"
 
 #include <stdlib.h>
 
@@ -26,7 +27,7 @@ Test(scenario_print, shows_everything_and_where_it_is_from)
 {
     char *folder = enter_folder();
     put("x.ini", "[home-link]\nrate = 5000 kbit/s\n[home-agent b]\n");
-    sim_override o = {.option = "--set", .text = "home-link.dad=off"};
+    sim_override o = set_option("home-link.dad=off");
     g_autoptr(GPtrArray) errors = sim_errors_new();
     g_autoptr(sim_config) config = read_with("x.ini", &o, 1, errors);
     g_autofree char *text = sim_scenario_print(config, false);
@@ -99,7 +100,7 @@ static void round_trip(GRand *rand)
     random_options(rand, texts);
     g_autofree sim_override *o = g_new0(sim_override, texts->len);
     for (guint i = 0; i < texts->len; i++)
-        o[i] = (sim_override){.option = "--set", .text = g_ptr_array_index(texts, i)};
+        o[i] = set_option(g_ptr_array_index(texts, i));
     g_autoptr(GPtrArray) errors = sim_errors_new();
     g_autoptr(sim_config) config = read_with("x.ini", o, texts->len, errors);
     cr_assert_not_null(config, "%s", first_of(errors));

@@ -2,6 +2,7 @@
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "scenario_tables.h"
+#include "overrides.h"
 
 static void says(const char *text, const char *message)
 {
@@ -242,18 +243,17 @@ Test(scenario_read, including_the_same_base_from_two_places_is_no_cycle)
     leave_folder(folder);
 }
 
-#define SET(t) {.option = "--set", .text = t}
-
 Test(scenario_read, overrides_win_and_are_named)
 {
     char *folder = enter_folder();
     put("x.ini", "[home-link]\nrate = 1 Mbit/s\n[home-agent ha.east 1]\n");
     sim_override o[] = {
-        SET("home-link.rate=3 Mbit/s"), SET("home-link.rate = 4 Mbit/s"),
-        SET("home-agent ha.east 1.capacity=7 Mbit/s"), SET("home-agent new.label=a=b.c"),
-        SET("home-link.trace=t.gz"),
-        {.option = "--seed", .text = "scenario.seed=42", .rank = 1},
-        SET("scenario.seed=5"),
+        set_option("home-link.rate=3 Mbit/s"), set_option("home-link.rate = 4 Mbit/s"),
+        set_option("home-agent ha.east 1.capacity=7 Mbit/s"),
+        set_option("home-agent new.label=a=b.c"),
+        set_option("home-link.trace=t.gz"),
+        {"scenario", "", "seed", "42", .option = "--seed", .rank = 1},
+        set_option("scenario.seed=5"),
     };
     g_autoptr(GPtrArray) errors = sim_errors_new();
     g_autoptr(sim_config) config = read_with("x.ini", o, G_N_ELEMENTS(o), errors);
@@ -272,20 +272,28 @@ Test(scenario_read, overrides_win_and_are_named)
     leave_folder(folder);
 }
 
+Test(scenario_read, malformed_set_options_are_quoted)
+{
+    const char *const sets[] = {"nonsense", "rate=3", "home-link.=3", "\xff.x=1", NULL};
+    const char *const shown[] = {"nonsense", "rate=3", "home-link.=3", "\xef\xbf\xbd.x=1"};
+    g_autoptr(GPtrArray) errors = sim_errors_new();
+    g_autoptr(GArray) list = sim_overrides_new();
+    cr_assert_not(sim_overrides_parse(list, sets, errors));
+    cr_assert_eq(errors->len, G_N_ELEMENTS(shown));
+    for (guint i = 0; i < errors->len; i++) {
+        g_autofree char *expected =
+            g_strdup_printf("--set: `%s` is not of the form `section.key=value`", shown[i]);
+        cr_assert_str_eq(((GError *)errors->pdata[i])->message, expected);
+    }
+}
+
 Test(scenario_read, wrong_overrides_say_set)
 {
     char *folder = enter_folder();
     put("x.ini", "");
-    sim_override o[] = {
-        SET("home-link.rate=3"), SET("nonsense"), SET("rate=3"), SET("home-link.=3"),
-        SET("home-lnik.rate=1 bit/s"), SET("\xff.x=1"),
-    };
+    sim_override o[] = {set_option("home-link.rate=3"), set_option("home-lnik.rate=1 bit/s")};
     g_autofree char *all = errors_of("x.ini", o, G_N_ELEMENTS(o));
     cr_assert_str_eq(all,
-        "--set: `nonsense` is not of the form `section.key=value`\n"
-        "--set: `rate=3` is not of the form `section.key=value`\n"
-        "--set: `home-link.=3` is not of the form `section.key=value`\n"
-        "--set: `\xef\xbf\xbd.x=1` is not of the form `section.key=value`\n"
         "--set: there is no section [home-lnik]; did you mean `home-link`?\n"
         "--set: [home-link] rate: `3` lacks a unit: expected a rate with its unit, such as "
         "`10 Mbit/s`, or `unlimited` (bit/s, kbit/s, Mbit/s, Gbit/s)\n");
@@ -319,7 +327,7 @@ Test(scenario_read, policy_and_profile_are_one_choice)
     };
     char *folder = enter_folder();
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
-        sim_override o = SET(rows[i].set);
+        sim_override o = set_option(rows[i].set);
         g_autoptr(sim_config) config = NULL;
         const sim_section *s = policy_under(rows[i].text, &o, rows[i].set ? 1 : 0, &config);
         cr_assert_str_eq(s->variant->name, rows[i].variant, "row %zu", i);
@@ -344,8 +352,8 @@ Test(scenario_read, keys_of_a_replaced_choice_are_left_out_and_typed_ones_noted)
 {
     char *folder = enter_folder();
     sim_override o[] = {
-        {.option = "--policy", .text = "policy.name=static-dhaad", .rank = 1},
-        {.option = "--set", .text = "policy.dwell=6 s"},
+        {"policy", "", "name", "static-dhaad", .option = "--policy", .rank = 1},
+        set_option("policy.dwell=6 s"),
     };
     for (size_t typed = 0; typed < 2; typed++) {
         g_autoptr(sim_config) config = NULL;

@@ -52,7 +52,8 @@ Test(scenario_regress, says_policies_replications_and_overrides)
     cr_assert_eq(r->overrides->len, 2);
     const sim_override *o = &g_array_index(r->overrides, sim_override, 1);
     cr_assert_str_eq(o->option, "x.ini:6");
-    cr_assert_str_eq(o->text, "home-agent ha1.capacity=2 Mbit/s");
+    g_autofree char *as_option = sim_override_text(o);
+    cr_assert_str_eq(as_option, "home-agent ha1.capacity=2 Mbit/s");
     cr_assert_str_eq(o->folder, folder);
     cr_assert(sim_regress_overrides(r, "scenario.duration"));
     cr_assert_not(sim_regress_overrides(r, "scenario.dur"));

@@ -30,7 +30,10 @@ static void put_json_network(analysis_results *results, const capacity_try *t, G
     analysis_json_number(out, "offered_bps", t->network->traffic_bps);
     analysis_json_number(out, "offered_load", t->network->load);
     put_json_mean(results, t, "loss_ratio", out);
-    analysis_json_texts(out, "set", t->overrides);
+    g_autoptr(GPtrArray) sets = g_ptr_array_new_with_free_func(g_free);
+    ANALYSIS_EACH_IN(const sim_override, o, t->overrides)
+        g_ptr_array_add(sets, sim_override_text(o));
+    analysis_json_texts(out, "set", sets);
     analysis_json_close(out, "}");
 }
 

@@ -178,8 +178,10 @@ static void put_overrides(const capacity_answer *a, GString *out)
     g_string_append(out, "\nTo simulate the network at the limit, add these options\n");
     ANALYSIS_EACH(const capacity_policy, p, a->policies) {
         g_string_append_printf(out, "  %s:", p->name);
-        ANALYSIS_EACH(const char, text, capacity_limit(a->question, p)->overrides)
+        ANALYSIS_EACH_IN(const sim_override, o, capacity_limit(a->question, p)->overrides) {
+            g_autofree char *text = sim_override_text(o);
             g_string_append_printf(out, " -s '%s'", text);
+        }
         g_string_append_c(out, '\n');
     }
 }
