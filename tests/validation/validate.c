@@ -40,6 +40,7 @@ static const struct {
     {"Traffic", validation_traffic, validation_run},
     {"Movement", validation_mobility, validation_run},
     {"Senders that react", validation_transport, validation_run},
+    {"Sessions", validation_sessions, validation_run},
     {"Signalling, beside INET", validation_inet, validation_run_effects},
 };
 

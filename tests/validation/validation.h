@@ -35,6 +35,7 @@ const validation_case *validation_tunnel(size_t *n);
 const validation_case *validation_traffic(size_t *n);
 const validation_case *validation_mobility(size_t *n);
 const validation_case *validation_transport(size_t *n);
+const validation_case *validation_sessions(size_t *n);
 const validation_case *validation_inet(size_t *n);
 
 /* A test of random draws alone: the probability, if they are what they should be, of draws
