@@ -9,6 +9,7 @@ deb:
 	$(Q)cp -r Makefile README.md LICENSE docs proto sim models analysis scenarios $(DEB)/mip6sim/
 	$(Q)cp --parents tests/install.sh $(DEB)/mip6sim/
 	$(Q)mv $(DEB)/mip6sim/sim/debian $(DEB)/mip6sim/
+	$(Q)sed -i 's/@VERSION@/$(VERSION)/' $(DEB)/mip6sim/debian/changelog
 	$(Q)cd $(DEB)/mip6sim && env -u MAKEFLAGS -u MAKELEVEL dpkg-buildpackage -us -uc -b $(filter -j%,$(MAKEFLAGS))
 	@ls $(DEB)/*.deb
 
@@ -27,7 +28,7 @@ conda-tools:
 	    --override-channels --channel conda-forge rattler-build
 conda: conda-tools
 	$(Q)mkdir -p $(BUILD)/conda
-	$(Q)env -u MAKEFLAGS -u MAKELEVEL $(RATTLER_BUILD) build --recipe sim/conda --output-dir $(abspath $(BUILD))/conda \
-	    --channel conda-forge
+	$(Q)env -u MAKEFLAGS -u MAKELEVEL MIP6SIM_VERSION=$(VERSION) $(RATTLER_BUILD) build --recipe sim/conda \
+	    --output-dir $(abspath $(BUILD))/conda --channel conda-forge
 	$(Q)chmod -R a+rX $(BUILD)/conda
 	@ls $(BUILD)/conda/*/*.conda
