@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Copies the manual into FOLDER, for `make install`: its pages, pictures and examples, and the balancing policies to
 # learn from; or only some PAGES. A link to anything else becomes plain text, since that is only in the repository.
-# Commands call the installed program, which finds the scenarios by name from any folder.
+# In code blocks, commands call the installed program, which finds the scenarios by name from any folder, and name the
+# installed files under PREFIX (default: /usr). Sentences stay as they are, since they may speak of a checkout.
 # Usage: manual.sh FOLDER [PAGE...]. SPDX-License-Identifier: GPL-3.0-or-later
 set -euo pipefail
 to=$(realpath -m "$1")
@@ -9,6 +10,7 @@ shift
 files=("$@")
 cd "$(dirname "$0")/.."
 umask 022
+export PREFIX=${PREFIX:-/usr}
 [ $# -gt 0 ] || mapfile -t files < <({
     find docs -type f ! -name generate.py
     printf '%s\n' README.md proto/PROTOCOL.md proto/CONFORMANCE.md proto/policy/*.[ch] sim/conda/g*.yml
@@ -24,7 +26,17 @@ for file in "${files[@]}"; do
             my ($all, $text, $target) = ($&, $1, $2);
             my $path = $target =~ s/#.*//r;
             $path eq "" || $target =~ /^\w+:/ || -f $path || -f "$path/README.md" ? $all : $text}ge;
-        s{build/(mip6sim \w+ )scenarios/([\w-]+)\.ini}{$1$2}g;
-        s{build/mip6sim(\.1)?}{mip6sim}g' \
+        sub installed {
+            local $_ = shift;
+            return $_ if /^\s*make /m;      # This block is for a checkout.
+            s{build/(mip6sim \w+ )scenarios/([\w-]+)\.ini}{$1$2}g;
+            s{ --program build/mip6sim}{}g;
+            s{build/mip6sim(\.1)?}{mip6sim}g;
+            s{proto/policy/(mip6\w+\.py)}{$ENV{PREFIX}/share/mip6sim/$1}g;
+            s{-Iproto (?=-o)}{-I$ENV{PREFIX}/include/mip6 }g;
+            s{ -X lua_script:analysis/wireshark/\S+}{}g;      # Wireshark loads the installed one.
+            return $_;
+        }
+        s{^```.*?^```$|(?:^    [^\n]*\n)+}{installed($&)}gmse' \
         "$(basename "$file")")
 done
