@@ -2,12 +2,19 @@
 # Tests the manual: every relative link leads to a file and heading that exist, and every command in a block
 # marked `sh` works. A block marked `output` is an excerpt of what the preceding `sh` block prints (tests/excerpt.py).
 # Each page is tried in a fresh copy of the repository, its commands in order. The committed reference pages must be those
-# that the program generates. With UPDATE set, as in `make docs`, excerpts and reference pages are rewritten instead.
+# that the program generates. With UPDATE set, as in `make docs`, excerpts, pictures and reference pages are
+# rewritten instead.
+#
+# A picture docs/figures/NAME/FIGURE.svg is the file results/NAME-figures/FIGURE.svg that its page's commands draw.
 #
 # Usage: readme.sh BINARY [PAGE...]
 #
+# With INSTALLED set to the directory of an installed manual, its commands run in an empty directory instead, and call
+# BINARY as `mip6sim`.
+#
 # To save time, commands make two replications at most. They make all if their output is shown, if they have --out
-# (later commands may need the runs), and with THOROUGH set, as in `make check-long`.
+# (later commands may need the runs), if they lead to pictures that are being rewritten, and with THOROUGH set, as in
+# `make check-long`.
 #
 #   # exits N                     at the end of a command: it must exit with N, not 0
 #   Save it as `FILE`             in the text: the next block becomes FILE
@@ -19,12 +26,28 @@ set -euo pipefail
 binary=$(realpath "$1")
 shift
 cd "$(dirname "$0")/.."
+tests=$PWD/tests
+[ -z "${INSTALLED:-}" ] || { cd "$INSTALLED" && PATH=${binary%/*}:$PATH; }
 top=$PWD
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 chmod a+rx "$work"
 pages=("$@")
-[ $# -gt 0 ] || mapfile -t pages < <(find README.md docs proto sim models analysis scenarios tests results/README.md -name '*.md' | sort)
+folders=(README.md docs proto)
+[ -n "${INSTALLED:-}" ] || folders+=(sim models analysis scenarios tests results/README.md)
+[ $# -gt 0 ] || mapfile -t pages < <(find "${folders[@]}" -name '*.md' | sort)
+
+# ---- code fences ----------------------------------------------------------------------------
+
+# Markdown shows a fence that shares its line with other text as inline code, and its commands are never tried.
+check_fences() {
+    awk 'function say(line, what) {printf "%s:%d: %s\n", FILENAME, line, what; bad = 1}
+         !/```/ {next}
+         !/^```[a-z]*$/ {say(FNR, "a code fence must start its line, and be followed at most by a language"); next}
+         opened && $0 != "```" {say(opened, "this code fence is not closed")}
+         {opened = opened && $0 == "```" ? 0 : FNR}
+         END {if (opened) say(opened, "this code fence is not closed"); exit bad}' "$1"
+}
 
 # ---- links ----------------------------------------------------------------------------------
 
@@ -102,6 +125,7 @@ commands() {
 
 # A copy of what is in the repository, without results that lie about.
 copy() {
+    [ -z "${INSTALLED:-}" ] || { mkdir "$1"; return; }
     mkdir -p "$1/build" "$1/results"
     cp -a Makefile LICENSE README.md docs proto sim models scenarios analysis tests "$1"
     cp -a results/README.md results/baselines "$1/results"
@@ -116,12 +140,12 @@ run() {
         chmod -R a+rX .
         as=("${as_nobody[@]}")
     fi
-    env -u MAKEFLAGS -u MAKELEVEL -u BUILD PAGE="$page" "${as[@]}" bash -c "$1" </dev/null
+    env -u MAKEFLAGS -u MAKELEVEL -u BUILD PAGE="$top/$page" "${as[@]}" bash -c "$1" </dev/null
 }
 
 # output_is_shown LINE: an `output` block follows this line of the page before the next `sh` block.
 output_is_shown() {
-    [ "$(awk -v from="$1" 'FNR > from && /^```(sh|output)$/ {print; exit}' "$page")" = '```output' ]
+    [ "$(awk -v from="$1" 'FNR > from && /^```(sh|output)$/ {print; exit}' "$top/$page")" = '```output' ]
 }
 
 try_commands() {
@@ -132,10 +156,10 @@ try_commands() {
             :block) : >"$work/printed"; continue ;;
             :excerpt*)
                 # shellcheck disable=SC2086
-                (cd "$top" && tests/excerpt.py ${UPDATE:+--update} "$page" ${command#* } "$work/printed") || return 1
+                (cd "$top" && "$tests/excerpt.py" ${UPDATE:+--update} "$page" ${command#* } "$work/printed") || return 1
                 continue ;;
         esac
-        [ -n "${THOROUGH:-}" ] || output_is_shown "$line" ||
+        [ -n "${THOROUGH:-}${UPDATE:+$(pictures)}" ] || output_is_shown "$line" ||
             command=$(sed -E '/--out/!s/(--replications| -r) ([3-9]|[0-9]{2,})/\1 2/' <<<"$command")
         want=$(sed -nE 's/.*# exits ([0-9]+)$/\1/p' <<<"$command")
         got=0
@@ -147,7 +171,35 @@ try_commands() {
         fi
         cat "$work/log" >>"$work/printed"
         tried=$((tried + 1))
-    done < <(commands "$page")
+    done < <(commands "$top/$page")
+}
+
+# ---- pictures -------------------------------------------------------------------------------
+
+pictures() { links "$top/$page" | awk '$2 ~ /^figures\// {print $2}'; }
+
+# Indentation and the metadata, which name the code version, are not kept: the files stay small and rarely change.
+check_pictures() {
+    local picture drawn bad=0
+    for picture in $(pictures); do
+        drawn=$(sed -E 's#figures/([^/]+)/#results/\1-figures/#' <<<"$picture")
+        if [ ! -s "$drawn" ]; then
+            echo "$page: no command draws $drawn, which the page shows as $picture"
+            bad=1
+        elif [ -n "${UPDATE:-}" ]; then
+            mkdir -p "$top/docs/${picture%/*}"
+            sed -E '/^<metadata>.*<\/metadata>$/d; s/^[[:space:]]+//; /^$/d' "$drawn" >"$top/docs/$picture"
+        fi
+    done
+    return $bad
+}
+
+check_gallery() {
+    local figure bad=0
+    for figure in $("$binary" help plot | sed -nE '/^Figures:/,/^$/s/^  ([a-z-]+) .*/\1/p'); do
+        grep -q "](figures/.*/$figure.svg)" docs/gallery.md || { echo "docs/gallery.md does not show $figure"; bad=1; }
+    done
+    return $bad
 }
 
 # ---- all pages ------------------------------------------------------------------------------
@@ -167,17 +219,24 @@ check_reference() {
 }
 
 tried=0 failed=0
-[ $# -gt 0 ] || check_reference || failed=1
+if [ $# = 0 ] && [ -z "${INSTALLED:-}" ]; then
+    check_reference || failed=1
+    check_gallery || failed=1
+fi
 for page in "${pages[@]}"; do
     cd "$top"
-    check_links "$page" || failed=1
+    check_fences "$page" || failed=1
     [ "$page" != docs/writing-policies.md ] && grep -qx '```sh' "$page" || continue
     copy "$work/copy"
     cd "$work/copy"
     begin=$SECONDS before=$tried
-    try_commands || failed=1
+    try_commands && check_pictures || failed=1
     echo "$page: $((tried - before)) commands, $((SECONDS - begin)) s"
     rm -rf "$work/copy"
+done
+cd "$top"
+for page in "${pages[@]}"; do
+    check_links "$page" || failed=1
 done
 [ "$tried" -gt 0 ] || [ $# -gt 0 ] || failed=1
 [ $failed = 0 ] && echo "manual: ${#pages[@]} pages, $tried commands do what they should"
