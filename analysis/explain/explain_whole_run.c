@@ -1,0 +1,49 @@
+/* Relates the ten seconds of an agent's story to the whole run. See explain.h.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/base/clock.h"
+#include "analysis/base/format.h"
+#include "analysis/explain/explain_private.h"
+
+/* Append "ha0 was overloaded from 14 s to 60 s.", with the periods that the run has recorded. */
+static void add_overloads(analysis_results *r, int64_t run_id, const analysis_agent_story *story,
+                          GString *out)
+{
+    enum { MOST_NAMED = 3 };
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, 0, story->self->name,
+        "SELECT began_ns / 1e9, ended_ns / 1e9 FROM overload JOIN node USING (run_id, node_id)"
+        " WHERE run_id = ?1 AND name = ?3 ORDER BY began_ns");
+    guint periods = 0;
+    double total_s = 0;
+    while (analysis_row(r, s)) {
+        const double from_s = sqlite3_column_double(s, 0), to_s = sqlite3_column_double(s, 1);
+        total_s += to_s - from_s;
+        if (periods == 0)
+            g_string_append_printf(out, "%s was overloaded", story->self->name);
+        if (periods++ < MOST_NAMED)
+            g_string_append_printf(out, "%s from %s to %s", periods > 1 ? "," : "",
+                                   analysis_time_text(story->clock_s, from_s, -1),
+                                   analysis_time_text(story->clock_s, to_s, -1));
+    }
+    if (periods > MOST_NAMED)
+        g_string_append_printf(out, " and later, for %.0f s in %u periods", total_s, periods);
+    g_string_append(out, periods > 0 ? ". " : "");
+}
+
+char *analysis_agent_whole_run(analysis_results *r, int64_t run_id,
+                               const analysis_agent_story *story)
+{
+    GString *out = g_string_new(NULL);
+    add_overloads(r, run_id, story, out);
+    g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
+    const analysis_sample lost = analysis_agent_metric(r, &(analysis_runs){.ids = id},
+                                                       story->self->name, "dropped_packets");
+    if (lost.n > 0)
+        g_string_append_printf(out, "After the warm-up, %s lost %s packet%s in all. ",
+                               story->self->name, analysis_format_count(lost.mean),
+                               lost.mean == 1 ? "" : "s");
+    g_string_append_printf(out, "The following covers only the time from %s to %s; --at selects "
+                           "another.", analysis_time_text(story->clock_s, story->from_s, -1),
+                           analysis_time_text(story->clock_s, story->to_s, -1));
+    return g_string_free(out, FALSE);
+}
