@@ -64,8 +64,7 @@ static const analysis_point *largest_open(const GPtrArray *points, const char *n
     return found;
 }
 
-/* "loss at 90 % from 5.72 % to 0.172 % (9); ...", with the replications needed if there are
- * tests. */
+/* "loss at 90 % from 5.72 % to 0.172 %; ...", with the replications needed if there are tests. */
 static char *open_differences(const GPtrArray *points, guint policy, guint open_tests)
 {
     GString *out = g_string_new(NULL);
@@ -116,10 +115,9 @@ void analysis_points_verdict(const GPtrArray *points, guint policy, GString *out
                                "more packets or leaves more unfinished: %s.\n", biased);
     bool any = *better || *worse || *biased;
     if (*open)
-        g_string_append_printf(out, "Too few replications (%s) to decide %s. The largest%s: %s.\n",
+        g_string_append_printf(out, "Too few replications (%s) to decide %s. The largest: %s.\n",
                                analysis_points_pairs(points),
-                               any ? "other differences" : "any difference",
-                               open_tests > 0 ? ", with the replications needed" : "", open);
+                               any ? "other differences" : "any difference", open);
     else
         g_string_append(out, any ? "All other differences are negligible or not significant.\n"
                                  : "No metric is significantly better or worse at any point.\n");

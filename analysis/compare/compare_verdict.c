@@ -161,9 +161,9 @@ char *analysis_compare_undecided_text(const analysis_comparison *c, const analys
 {
     g_autofree char *change = analysis_compare_change(m, policy);
     size_t pairs = analysis_pairs_to_decide_among(m, policy, c->level, open_tests);
-    const char *needed = analysis_trifling(m, policy) ? "small"
-        : pairs ? analysis_print("%zu", pairs)
-                : analysis_print("over%c%d", ANALYSIS_JOINT, ANALYSIS_MOST_PAIRS);
+    const char *needed = analysis_trifling(m, policy) ? "too small to matter"
+        : pairs ? analysis_print("needs about %zu%creplications", pairs, ANALYSIS_JOINT)
+        : analysis_print("needs over %d%creplications", ANALYSIS_MOST_PAIRS, ANALYSIS_JOINT);
     return g_strdup_printf("%s%s from %s (%s)", m->words, where, change, needed);
 }
 
@@ -221,7 +221,9 @@ static char *doubled(const verdict *v, const analysis_compared *m)
         return NULL;
     bool told = m->row->role == ANALYSIS_COST || m->row->primary
         || (m->row->role == ANALYSIS_BENEFIT && is_praise(v));
-    return told ? with_change(v, m) : NULL;
+    g_autofree char *change = analysis_compare_change(m, v->policy);
+    return told ? g_strdup_printf("%s (%s; test it with --metric%c%s)", m->words, change,
+                                  ANALYSIS_JOINT, m->name) : NULL;
 }
 
 static void put_verdict_list(const verdict *v, const char *head, entry of)
@@ -330,7 +332,7 @@ void analysis_compare_verdict(const analysis_comparison *c, guint policy, bool b
         put_verdict_list(&v, "Not tested, but more than doubled", doubled);
         put_not_counted(&v);
         put_verdict_list(&v, "Different, neither better nor worse", other);
-        put_verdict_list(&v, "Not significant (replications needed)", unsure);
+        put_verdict_list(&v, "Not significant", unsure);
     }
     put_verdict_list(&v, "Too few values to judge", too_few);
     if (brief)
