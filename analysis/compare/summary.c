@@ -8,6 +8,7 @@
 
 #include "analysis/base/agent_tables.h"
 #include "analysis/base/clock.h"
+#include "analysis/base/distribution.h"
 #include "analysis/compare/compare.h"
 #include "analysis/base/losses.h"
 #include "analysis/base/omitted.h"
@@ -19,7 +20,8 @@ enum {
     COLUMN = 17,            /* least width of the others */
     MAX_COLUMN = 24,
     BAR = 8,
-    MAX_AGENTS = 16         /* agents that are shown one by one */
+    MAX_AGENTS = 16,        /* agents that are shown one by one */
+    MAX_BRIEF_AGENTS = 8
 };
 
 static const double LEVEL = 0.95;       /* confidence level of intervals */
@@ -28,6 +30,14 @@ typedef struct row {
     const char *metric;
     bool always;            /* show the row even if all values are 0 */
 } row;
+
+/* The short form. It omits the rows that a run has no values for. */
+static const row brief_rows[] = {
+    {"download_time_mean", false}, {"download_time_p99", false}, {"downloads_unfinished", false},
+    {"loss_ratio", true}, {"delay_mean", true}, {"delay_p99", true}, {"peak_queue_packets", true},
+    {"overloaded_seconds", true}, {"jain_load", true}, {"moves", true}, {"warm_up_moves", false},
+    {"failure_outage_mean", false}, {"never_served_nodes", false},
+};
 
 /* For runs with downloads. */
 static const row download_rows[] = {
@@ -53,8 +63,8 @@ static const row move_rows[] = {
     {"moves_per_mn_hour", true}, {"most_moves", false},
     {"ping_pongs", true}, {"outage_mean", true},
     {"outage_max", true}, {"information_age_mean", false}, {"simultaneous_movers", false},
-    {"signalling_bytes_per_mn_hour", true}, {"far_traffic", false}, {"backhaul_rate", false},
-    {"failed_registrations", false},
+    {"signalling_bytes_per_mn_hour", true}, {"icmp_error_bytes_per_mn_hour", false},
+    {"far_traffic", false}, {"backhaul_rate", false}, {"failed_registrations", false},
     {"refused_nodes", false}, {"never_served_nodes", false},
     {"registration_timeouts", false}, {"double_binding_seconds", false},
     {"mn_unfilled_lists", false}, {"registered_at_end", true},
@@ -300,10 +310,13 @@ static void put_agent_row(table *t, const analysis_table_row *line, bool bars)
     g_string_append_c(t->out, '\n');
 }
 
-/* Only the first table, the load distribution, has bars. */
+/* Only the first table, the load distribution, has bars. The short form has no other. */
 static void put_agents(table *t)
 {
-    g_autoptr(GPtrArray) tables = analysis_agent_tables(t->results, t->columns, t->n, MAX_AGENTS);
+    g_autoptr(GPtrArray) tables = analysis_agent_tables(
+        t->results, t->columns, t->n, t->style->brief ? MAX_BRIEF_AGENTS : MAX_AGENTS);
+    if (t->style->brief && tables->len > 1)
+        g_ptr_array_set_size(tables, 1);
     ANALYSIS_EACH(const analysis_agent_table, agents, tables) {
         put_heading(t, agents->heading);
         ANALYSIS_EACH_IN(const analysis_table_row, line, agents->rows)
@@ -331,7 +344,8 @@ static void put_summary_kinds(table *t, const char *heading, const char *from, c
         g_string_append_printf(t->out, "  ... and %u more\n", kinds->len - most);
 }
 
-/* The table of losses is printed even if nothing was lost. */
+/* The table of losses is printed even if nothing was lost. It includes the warm-up, so it ends with
+ * the part that the metrics count. */
 static void put_summary_losses(table *t)
 {
     g_autoptr(GPtrArray) lines = analysis_losses(t->results, t->ids);
@@ -343,13 +357,45 @@ static void put_summary_losses(table *t)
         g_autofree char *label = g_strdup_printf("  %s", line->words);
         put_summary_row(t, label, &count, NAN, values);
     }
+    for (guint i = 0; i < t->n; i++)
+        values[i] = analysis_metric(t->results, t->columns[i], "lost_packets");
+    if (values[0].n > 0)
+        put_summary_row(t, "  counted after the warm-up", &count, NAN, values);
+}
+
+/* The cause from which the runs of a column lost most packets after the warm-up, with its share of
+ * these losses. Runs that lost nothing have none, and neither have those of earlier releases. */
+static const char *main_cause_text(const table *t, const analysis_runs *runs)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(t->results, 0,
+        "SELECT cause, total(packets) / sum(total(packets)) OVER () FROM measured_loss"
+        " WHERE run_id IN (%s) GROUP BY cause ORDER BY 2 DESC, 1 LIMIT 1", runs->ids);
+    if (!analysis_row(t->results, s))
+        return NULL;
+    return analysis_print("%s (%s of the losses)", analysis_cause_words(analysis_column(s, 0)),
+                          analysis_time_share_text(sqlite3_column_double(s, 1)));
+}
+
+static void put_main_causes(table *t)
+{
+    bool any = false;
+    for (guint i = 0; i < t->n; i++) {
+        const char *text = main_cause_text(t, t->columns[i]);
+        if (!text)
+            continue;
+        if (!any)
+            put_heading(t, "Main cause of loss after the warm-up (see `mip6sim help losses`)");
+        any = true;
+        put_summary_label(t, analysis_print("  %s ", t->columns[i]->policy));
+        g_string_append_printf(t->out, "%s\n", text);
+    }
 }
 
 /* ---- the whole ---------------------------------------------------------------------------- */
 
-static void put_summary_columns(table *t)
+static void put_summary_columns(table *t, const char *label)
 {
-    put_summary_label(t, "");
+    put_summary_label(t, label);
     for (guint i = 0; i < t->n; i++) {
         const char *policy = t->columns[i]->policy;
         put_right(t->out, *policy ? policy : "-", t->width, summary_paint(t, "\033[1;36m"),
@@ -358,9 +404,21 @@ static void put_summary_columns(table *t)
     g_string_append_c(t->out, '\n');
 }
 
+static void put_brief_table(table *t)
+{
+    const int64_t first_run = g_array_index(t->columns[0]->run_ids, int64_t, 0);
+    const double warm_up_s = analysis_warm_up_s(t->results, first_run);
+    put_summary_columns(t, warm_up_s > 0 ? analysis_print("After a warm-up of %g s", warm_up_s)
+                                         : "");
+    for (size_t k = 0; k < G_N_ELEMENTS(brief_rows); k++)
+        put_metric_row(t, analysis_metric_row_find(brief_rows[k].metric), brief_rows[k].always);
+    put_agents(t);
+    put_main_causes(t);
+}
+
 static void put_summary_table(table *t)
 {
-    put_summary_columns(t);
+    put_summary_columns(t, "");
     put_part(t, "Downloads", download_rows, G_N_ELEMENTS(download_rows));
     put_agents(t);
     put_heading(t, "Balance");
@@ -375,8 +433,11 @@ static void put_summary_table(table *t)
     }
     put_part(t, "Agent failures", failure_rows, G_N_ELEMENTS(failure_rows));
     put_part(t, "IPsec", ipsec_rows, G_N_ELEMENTS(ipsec_rows));
+    if (t->style->details)
+        put_main_causes(t);
     put_summary_losses(t);
-    put_summary_kinds(t, "Signalling packets, by message", "signalling", "message", "packets", 16);
+    put_summary_kinds(t, "Signalling packets, by message (whole run; with ICMPv6 errors)",
+                      "signalling", "message", "packets", 16);
 }
 
 static char *join_ids(analysis_runs *const *columns, guint n)
@@ -467,13 +528,18 @@ static void summarise_text(analysis_results *r, const GPtrArray *groups,
                    .ids = join_ids(columns + i, n)};
         t.is_sample = analysis_scale_of(r, t.ids) > 1;
         g_string_append(out, i ? "\n" : "");
-        put_summary_table(&t);
+        if (style->brief)
+            put_brief_table(&t);
+        else
+            put_summary_table(&t);
         g_free(t.ids);
     }
     analysis_marks_legend(out->str, out);
     put_incomplete(r, ids, out);
     put_summary_notes(r, ids, out);
     g_string_append_printf(out, "\nResults: %s, run_id %s\n", r->path, ids);
+    if (style->brief)
+        g_string_append(out, "--details also prints each agent, all metrics and all losses.\n");
 }
 
 char *analysis_summary(const char *path, const int64_t *run_ids, size_t n,
