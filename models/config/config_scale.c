@@ -3,99 +3,15 @@
 #include "models/config/config_scale.h"
 
 #include <math.h>
-#include <string.h>
 
-#include "models/config/config_ipsec.h"
 #include "models/config/config_nodes.h"
 #include "models/config/config_sites.h"
-#include "models/config/config_system.h"
-#include "models/config/config_threats.h"
-#include "models/config/server.h"
-#include "models/mobility/mobility.h"
-#include "models/traffic/traffic.h"
-
-/* ---- what a sample cannot represent ---------------------------------------------------------- */
-
-static char *traffic_header(const sim_section *traffic)
-{
-    return g_strdup_printf("[traffic%s%s]", *traffic->name ? " " : "", traffic->name);
-}
-
-/* A bundle is one source. Only Poisson sources add up to a source of their own kind. */
-static char *traffic_obstacle(const model_settings *s)
-{
-    const sim_section *traffic;
-    for (size_t i = 0; (traffic = model_settings_traffic(s, i)); i++) {
-        const model_traffic_settings *t = traffic->base;
-        g_autofree char *header = traffic_header(traffic);
-        if (((const model_traffic_class *)traffic->variant->impl)->gaps != MODEL_GAPS_RANDOM)
-            return g_strdup_printf("model = %s of %s (it needs model = poisson)",
-                                   traffic->variant->name, header);
-        if (t->rates == MODEL_RATES_ZIPF)
-            return g_strdup_printf("rates = zipf of %s (it needs equal or lognormal rates)",
-                                   header);
-    }
-    return NULL;
-}
-
-/* For a policy that reassigns heavy sessions first, see reassigned_weight. */
-static char *policy_obstacle(const model_settings *s)
-{
-    const mip6_policy *policy = s->policy_class->policy;
-    const model_policy_data *data = s->policy->variant_data;
-    if (s->policy->variant->file)
-        return g_strdup("a policy from a file, which would see the node counts of the sample");
-    if (policy->look && data->tuning.candidates != MIP6_CANDIDATES_BY_RATE)
-        return g_strdup_printf("policy %s, which would reassign a whole bundle of sessions in the "
-                               "time that it needs for one", policy->name);
-    if (data->tuning.mn_count_unit > 1 &&
-        model_nodes_present(s->config) > UINT16_MAX * (double)data->tuning.mn_count_unit *
-                                             s->n_agents)
-        return g_strdup("advertised node counts that saturate at 65,535 (remove mn-count-unit "
-                        "from [policy], or raise it)");
-    return NULL;
-}
-
-/* The share of the agents' capacity that the signalling of all sessions takes, roughly. */
-static double signalling_load(const model_settings *s)
-{
-    static const model_traffic_settings message = {.packet_bytes = 100,
-                                                   .direction = MODEL_DIRECTION_UP};
-    static const double MESSAGES_PER_SESSION = 3;
-    const model_mobile_nodes_config *c = s->mobile_nodes;
-    const double lifetime_s = (double)MIN(c->lifetime_ns, s->home_agents->max_lifetime_ns) / 1e9;
-    double per_s = 1e6 / (lifetime_s * (double)c->refresh_ppm), served = 0;
-    if (c->session_ns > 0)
-        per_s += MESSAGES_PER_SESSION * 1e9 / (double)c->session_ns;
-    for (uint32_t i = 0; i < s->n_agents; i++)
-        served += model_settings_served(s, &s->agents[i].own, &message);
-    return model_nodes_present(s->config) * per_s / served;
-}
+#include "models/config/support.h"
+#include "sim/engine/random.h"
 
 char *model_scale_obstacle(const model_settings *s)
 {
-    static const double MOST_SIGNALLING = 0.005;
-    const struct { bool applies; const char *what; } features[] = {
-        {((const model_mobility_class *)s->mobility->variant->impl)->name, "a mobility trace"},
-        {s->n_classes > 0, "classes of nodes, [nodes NAME]"},
-        {s->mobile_nodes->crowd > 0, "a flash crowd"},
-        {s->ipsec->on, "[ipsec], whose handshakes queue per session"},
-        {s->system->kind != MODEL_SYSTEM_NONE, "[system], which synchronises each binding"},
-        {sim_config_instance(s->config, "threat", 0), "[threat NAME]"},
-        {s->defence->dhaad_limit == MODEL_DHAAD_BY_PREFIX, "dhaad-limit = prefix of [defence]"},
-        {sim_config_instance(s->config, "loss", 0), "[loss NAME], which drops single packets"},
-        {s->correspondents->max_bindings > 0, "max-bindings of [correspondents]"},
-        {s->record.per_node, "per-mobile-node of [record]"}};
-    for (size_t i = 0; i < G_N_ELEMENTS(features); i++)
-        if (features[i].applies)
-            return g_strdup(features[i].what);
-    char *what = traffic_obstacle(s);
-    if (!what)
-        what = policy_obstacle(s);
-    if (!what && signalling_load(s) > MOST_SIGNALLING)
-        what = g_strdup_printf("signalling that takes about %.1f %% of the agents' capacity (a "
-                               "longer `lifetime` lowers that)", 100 * signalling_load(s));
-    return what;
+    return model_obstacle(s, MODEL_SAMPLE, NULL);
 }
 
 /* ---- the size of the sample ------------------------------------------------------------------ */
@@ -163,8 +79,8 @@ double model_scale_largest(const model_settings *s, char **what)
         keep_sessions(&limit, present / (double)s->access->routers, PER_CELL, "per cell");
     for (size_t i = 0; (traffic = model_settings_traffic(s, i)); i++) {
         const double senders = model_nodes_sending(s, traffic->base);
-        g_autofree char *header = traffic_header(traffic);
-        g_autofree char *where = g_strconcat("in ", header, NULL);
+        g_autofree char *where = g_strdup_printf("in [traffic%s%s]", *traffic->name ? " " : "",
+                                                 traffic->name);
         if (senders > 0 && model_settings_traffic_bps(s, traffic, senders) > 0)
             keep_sessions(&limit, senders, PER_SECTION, where);
     }
@@ -184,10 +100,7 @@ bool model_scale_check(const model_settings *s, GError **error)
     const sim_section *nodes = sim_config_section(s->config, "mobile-nodes");
     if (s->mobile_nodes->scale == 1)
         return true;
-    g_autofree char *obstacle = model_scale_obstacle(s), *what = NULL;
-    if (obstacle)
-        return sim_config_fail(nodes, "scale", error, "a sample of sessions cannot represent %s",
-                               obstacle);
+    g_autofree char *what = NULL;
     const double largest = model_scale_largest(s, &what);
     return (double)s->mobile_nodes->scale <= largest ||
            sim_config_fail(nodes, "scale", error, "leaves fewer than %s: expected at most %.0f",
@@ -229,13 +142,14 @@ void model_scale_policy(const model_settings *s, mip6_ha_tuning *tuning, void *p
     tuning->mn_count_unit = count_unit_of(s, tuning->mn_count_unit);
     if (scale > 1 && policy->look)
         slow_reassignments(s, tuning);
-    for (size_t i = 0; scale > 1 && i < policy->n_keys; i++) {
-        const mip6_key *key = &policy->keys[i];
-        int64_t *value = (int64_t *)(void *)((char *)policy_config + key->offset);
-        /* The policy divides `reserve` by the square root of a number of sessions. */
-        if (strcmp(key->name, "reserve") == 0)
+    const sim_variant *variant = s->policy->variant;
+    for (size_t i = variant->n_keys - policy->n_keys; scale > 1 && i < variant->n_keys; i++) {
+        const sim_key *key = &variant->keys[i];
+        int64_t *value = (int64_t *)(void *)((char *)policy_config +
+                                             (key->offset - sizeof(model_policy_data)));
+        if (key->scaling == SIM_SCALING_ROOT_OF_NODES)
             *value = (int64_t)((double)*value / sqrt((double)scale));
-        else if (strcmp(key->name, "acceptable-nodes") == 0)
+        else if (key->scaling == SIM_SCALING_NODES)
             *value = (*value + scale - 1) / scale;
     }
 }

@@ -15,7 +15,7 @@ char *model_scale_obstacle(const model_settings *settings);
 /* The largest scale that leaves enough simulated sessions for each agent, session limit, cell and
  * [traffic] section. Below 2 if none does. *what, unless NULL: which of them sets it; g_free. */
 double model_scale_largest(const model_settings *settings, char **what);
-/* False with *error if the scenario's `scale` cannot represent it. */
+/* False with *error if the scenario's `scale` exceeds model_scale_largest. */
 bool model_scale_check(const model_settings *settings, GError **error);
 
 /* Adapts the settings of [policy] that count nodes to the number that is simulated. policy_config:

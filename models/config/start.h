@@ -5,10 +5,17 @@
 
 #include "models/config/config.h"
 
+/* Stands for the length of sessions that never end, where a finite one is needed. */
+#define MODEL_PERMANENT_NS (1800 * SIM_SECOND_NS)
+
 /* Is `steady-start` on, and possible in this scenario? */
 bool model_start_is_steady(const model_settings *settings);
+/* The mean time that a change of an agent's load takes to show in its load reports. */
+int64_t model_start_report_lag_ns(const model_settings *settings);
+/* The first time after the start at which an agent joins, fails or returns; INT64_MAX if never. */
+int64_t model_start_first_change_ns(const model_settings *settings);
 /* With a steady start, sessions that arrive before this time are placed like the first ones. */
 int64_t model_start_placed_until_ns(const model_settings *settings);
-/* Says why the start of the run may bias its results; NULL if it does not. Static storage. The text
- * has no numbers, so that a sweep prints it once. */
+/* Says why a start without `steady-start` may bias the results; NULL if it does not. Static
+ * storage. The text has no numbers, so that a sweep prints it once. */
 const char *model_start_note(const model_settings *settings);

@@ -20,8 +20,6 @@
 
 /* TICKS: how often agents may reassign nodes in a session length, unless that is short. */
 enum { TURNOVERS = 3, TICKS = 500 };
-/* Takes the place of the session length if nodes never leave. */
-#define PERMANENT_NS (1800 * SIM_SECOND_NS)
 
 struct model_steady {
     const model_places *places;
@@ -109,7 +107,7 @@ static void steady_simulate_past(model_steady *steady)
 {
     const model_run *run = steady->places->run;
     int64_t session_ns = run->settings->mobile_nodes->session_ns;
-    int64_t length_ns = MAX(session_ns > 0 ? session_ns : PERMANENT_NS, SIM_SECOND_NS);
+    int64_t length_ns = MAX(session_ns > 0 ? session_ns : MODEL_PERMANENT_NS, SIM_SECOND_NS);
     g_autoptr(GArray) present = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     g_autoptr(GArray) transient = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     g_autofree uint32_t *later = g_new0(uint32_t, steady->places->n_nodes);

@@ -56,6 +56,15 @@ typedef struct sim_schedule {
 
 #define SIM_NOT_SET INT64_C(-1)
 
+/* How a value changes if a scenario is simulated at a smaller size. Rates need no mark. */
+typedef enum sim_key_scaling {
+    SIM_SCALING_NONE,
+    SIM_SCALING_BUFFER,         /* a buffer or a queue length, which shrinks with the rates */
+    SIM_SCALING_WORK,           /* a processing time, which grows as the rates shrink */
+    SIM_SCALING_NODES,          /* a number of nodes, which shrinks with a sample */
+    SIM_SCALING_ROOT_OF_NODES   /* a value that is divided by the root of a number of nodes */
+} sim_key_scaling;
+
 typedef struct sim_key {
     const char *name;       /* "ra-min-interval" */
     sim_key_kind kind;
@@ -79,6 +88,7 @@ typedef struct sim_key {
      * section gives the key). List only conditions that are certain, because a sweep over an idle
      * key is refused. */
     const char *idle;
+    sim_key_scaling scaling;
 } sim_key;
 
 /* Find a key by name; may return NULL. */
@@ -131,6 +141,7 @@ typedef struct sim_section {
     /* File and line that give each key: first keys of the group, then those of the variant. */
     const char **files;     /* NULL: a default */
     int *lines;             /* 0: a default, or given by the option in `files` */
+    bool *changed;          /* does the value differ from the key's default? */
     const char *file;       /* file with the group's header; NULL: none */
     int line;
     const char *top;        /* the scenario's file, which includes the others */
