@@ -1,0 +1,146 @@
+/* See verdict.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/regress/verdict.h"
+
+#include <string.h>
+
+#include "analysis/base/omitted.h"
+
+/* With fewer paired replications, a test could not find even a large change. */
+enum { FEWEST_PAIRS = 8 };
+
+/* The first rank in which a metric is better or worse decides the verdict. So a policy that stops
+ * balancing and loses packets is worse, although it saves reassignments. */
+typedef enum metric_rank { RANK_LOSS, RANK_SERVICE, RANK_COST, RANKS } metric_rank;
+
+/* Verdicts use these metrics, and the others that `compare` tests by default. */
+static const struct {
+    const char *name;
+    metric_rank rank;
+} ranked_metrics[] = {
+    {"loss_ratio", RANK_LOSS},
+    {"never_served_nodes", RANK_LOSS},
+    {"delay_mean", RANK_SERVICE},
+    {"far_traffic", RANK_SERVICE},
+};
+
+/* Returns RANKS for a metric that verdicts do not use. */
+static metric_rank rank_of_metric(const analysis_metric_row *row)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(ranked_metrics); i++)
+        if (strcmp(ranked_metrics[i].name, row->name) == 0)
+            return ranked_metrics[i].rank;
+    if (!row->primary && !analysis_counts_omitted(row->name))
+        return RANKS;
+    return row->role == ANALYSIS_COST ? RANK_COST : RANK_SERVICE;
+}
+
+void analysis_verdicts_keep_metrics(analysis_baseline *baseline)
+{
+    ANALYSIS_EACH(analysis_baseline_policy, p, baseline->policies)
+        for (guint i = p->metrics->len; i-- > 0;) {
+            const analysis_baseline_metric *m = g_ptr_array_index(p->metrics, i);
+            if (rank_of_metric(analysis_metric_row_find(m->name)) == RANKS)
+                g_ptr_array_remove_index(p->metrics, i);
+        }
+}
+
+const char *analysis_verdict_words(analysis_verdict_kind kind)
+{
+    static const char *const words[] = {
+        [ANALYSIS_VERDICT_WORSE] = "worse",
+        [ANALYSIS_VERDICT_BETTER] = "better",
+        [ANALYSIS_VERDICT_NEUTRAL] = "no significant change",
+        [ANALYSIS_VERDICT_UNJUDGED] = "changed, not judged",
+        [ANALYSIS_VERDICT_NO_BASELINE] = "no baseline",
+        [ANALYSIS_VERDICT_IDENTICAL] = "identical",
+    };
+    return words[kind];
+}
+
+static void policy_verdict_free(gpointer verdict)
+{
+    analysis_policy_verdict *v = verdict;
+    g_array_free(v->detected, TRUE);
+    g_array_free(v->judged, TRUE);
+    g_free(v);
+}
+
+/* Find the verdict of a policy, or add one. */
+static analysis_policy_verdict *verdict_for(GPtrArray *verdicts, const char *policy)
+{
+    ANALYSIS_EACH(analysis_policy_verdict, v, verdicts)
+        if (strcmp(v->policy, policy) == 0)
+            return v;
+    analysis_policy_verdict *v = g_new0(analysis_policy_verdict, 1);
+    v->policy = policy;
+    v->detected = g_array_new(FALSE, FALSE, sizeof(analysis_finding));
+    v->judged = g_array_new(FALSE, FALSE, sizeof(analysis_finding));
+    g_ptr_array_add(verdicts, v);
+    return v;
+}
+
+static void add_findings(GPtrArray *verdicts, const analysis_regress *from, bool judged)
+{
+    ANALYSIS_EACH(const analysis_regress_scenario, s, from->scenarios)
+        ANALYSIS_EACH(const analysis_regress_policy, p, s->policies) {
+            analysis_policy_verdict *v = verdict_for(verdicts, p->policy);
+            analysis_finding finding = {.scenario = s->name, .result = p};
+            g_array_append_val(judged ? v->judged : v->detected, finding);
+        }
+}
+
+/* Count the metrics that are better or worse, and weigh them by rank. */
+static analysis_verdict_kind weigh_metrics(analysis_policy_verdict *v)
+{
+    bool better[RANKS + 1] = {false}, worse[RANKS + 1] = {false}, testable = false;
+    ANALYSIS_EACH_IN(const analysis_finding, f, v->judged) {
+        v->pairs += f->result->pairs;
+        v->differing += f->result->differing;
+        testable |= f->result->pairs >= FEWEST_PAIRS;
+        ANALYSIS_EACH(const analysis_move, m, f->result->moves) {
+            v->better += m->verdict > 0;
+            v->worse += m->verdict < 0;
+            better[rank_of_metric(m->row)] |= m->verdict > 0;
+            worse[rank_of_metric(m->row)] |= m->verdict < 0;
+        }
+    }
+    for (int rank = 0; rank < RANKS; rank++)
+        if (worse[rank] || better[rank])
+            return worse[rank] ? ANALYSIS_VERDICT_WORSE : ANALYSIS_VERDICT_BETTER;
+    return testable ? ANALYSIS_VERDICT_NEUTRAL : ANALYSIS_VERDICT_UNJUDGED;
+}
+
+static void decide_verdict(analysis_policy_verdict *v)
+{
+    bool fails_now = false;
+    ANALYSIS_EACH_IN(const analysis_finding, f, v->detected) {
+        v->changed += f->result->answer == ANALYSIS_CHANGED || f->result->answer == ANALYSIS_MOVED;
+        v->missing += f->result->unmatched > 0;
+        fails_now |= f->result->ran_before;
+    }
+    if (v->changed == 0)
+        v->kind = v->missing > 0 ? ANALYSIS_VERDICT_NO_BASELINE : ANALYSIS_VERDICT_IDENTICAL;
+    else
+        v->kind = weigh_metrics(v);
+    if (fails_now)
+        v->kind = ANALYSIS_VERDICT_WORSE;
+}
+
+static int by_policy_name(const void *a, const void *b)
+{
+    return strcmp((*(const analysis_policy_verdict *const *)a)->policy,
+                  (*(const analysis_policy_verdict *const *)b)->policy);
+}
+
+GPtrArray *analysis_verdicts_of(const analysis_regress *detected, const analysis_regress *judged)
+{
+    GPtrArray *verdicts = g_ptr_array_new_with_free_func(policy_verdict_free);
+    add_findings(verdicts, detected, false);
+    if (judged)
+        add_findings(verdicts, judged, true);
+    ANALYSIS_EACH(analysis_policy_verdict, v, verdicts)
+        decide_verdict(v);
+    g_ptr_array_sort(verdicts, by_policy_name);
+    return verdicts;
+}

@@ -1,0 +1,55 @@
+/* The verdicts of `mip6sim regress --quick`: is each policy better or worse than its baseline?
+ *
+ * A verdict combines two comparisons with baselines (regress.h). The first, `detected`, has a few
+ * runs of every scenario, and tells whether a policy has changed. The second, `judged`, has many
+ * replications of calm scenarios for the policies that changed, and tells in which direction.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/regress/regress.h"
+
+/* In the order in which they are printed. */
+typedef enum analysis_verdict_kind {
+    ANALYSIS_VERDICT_WORSE,
+    ANALYSIS_VERDICT_BETTER,
+    ANALYSIS_VERDICT_NEUTRAL,       /* runs differ, but no metric is better or worse */
+    ANALYSIS_VERDICT_UNJUDGED,      /* runs differ, and there are too few calm runs for a test */
+    ANALYSIS_VERDICT_NO_BASELINE,   /* no run differs, but some have no baseline */
+    ANALYSIS_VERDICT_IDENTICAL,
+    ANALYSIS_VERDICT_KINDS
+} analysis_verdict_kind;
+
+/* How one policy compares with its baseline in one scenario. Both members are borrowed. */
+typedef struct analysis_finding {
+    const char *scenario;
+    const analysis_regress_policy *result;
+} analysis_finding;
+
+typedef struct analysis_policy_verdict {
+    const char *policy;
+    analysis_verdict_kind kind;
+    GArray *detected, *judged;      /* analysis_finding */
+    guint changed, missing;         /* scenarios in which runs differ, or lack a baseline */
+    guint pairs, differing;         /* judged runs, and those of them that differ */
+    guint better, worse;            /* metrics of the judged scenarios */
+} analysis_policy_verdict;
+
+/* Remove the metrics that verdicts do not need. Fewer tests are more powerful after Holm's
+ * correction, and baselines are smaller. */
+void analysis_verdicts_keep_metrics(analysis_baseline *baseline);
+
+/* Returns an analysis_policy_verdict for each policy of `detected`; g_ptr_array_unref. Both
+ * comparisons must have been judged, and must outlive the verdicts. `judged` may be NULL. */
+GPtrArray *analysis_verdicts_of(const analysis_regress *detected, const analysis_regress *judged);
+/* "worse", "no significant change" ... */
+const char *analysis_verdict_words(analysis_verdict_kind kind);
+
+/* Append a line that names the policies that have changed, if any has. */
+void analysis_verdicts_changed_text(const GPtrArray *verdicts, GString *out);
+/* Append the policies by verdict, and then the evidence for each one that is not identical. */
+void analysis_verdicts_text(const GPtrArray *verdicts, const analysis_style *style, GString *out);
+/* Append an object with the members that analysis_regress_json gives `detected`, and with
+ * "verdicts" and "judged". `judged` may be NULL. */
+void analysis_verdicts_json(const GPtrArray *verdicts, const analysis_regress *detected,
+                            const analysis_regress *judged, GString *out);

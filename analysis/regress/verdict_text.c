@@ -1,0 +1,200 @@
+/* Prints verdicts as text and as JSON. See verdict.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <string.h>
+
+#include "analysis/base/json.h"
+#include "analysis/regress/verdict.h"
+
+/* Append a wrapped text. Its lines begin with `indent`, and further ones with two more blanks. */
+static void put_indented(GString *out, const char *indent, const char *text)
+{
+    g_autoptr(GString) wrapped = g_string_new(NULL);
+    analysis_format_wrap(wrapped, text);
+    g_auto(GStrv) lines = g_strsplit(g_strchomp(wrapped->str), "\n", -1);
+    for (char **line = lines; *line; line++)
+        g_string_append_printf(out, "%s%s\n", indent, *line);
+}
+
+/* Append "HEAD: a, b, c" as a wrapped line, unless the list is empty. */
+static void put_named_list(GString *out, const char *indent, const char *head,
+                           const GPtrArray *names)
+{
+    if (names->len == 0)
+        return;
+    g_autoptr(GString) line = g_string_new(head);
+    for (guint i = 0; i < names->len; i++)
+        g_string_append_printf(line, "%s%s", i ? ", " : ": ", (const char *)names->pdata[i]);
+    put_indented(out, indent, line->str);
+}
+
+void analysis_verdicts_changed_text(const GPtrArray *verdicts, GString *out)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    ANALYSIS_EACH(const analysis_policy_verdict, v, verdicts)
+        if (v->changed > 0)
+            g_ptr_array_add(names, (gpointer)v->policy);
+    put_named_list(out, "", "changed", names);
+}
+
+static void put_verdict_summary(const GPtrArray *verdicts, GString *out)
+{
+    for (analysis_verdict_kind kind = 0; kind < ANALYSIS_VERDICT_KINDS; kind++) {
+        g_autoptr(GPtrArray) names = g_ptr_array_new();
+        ANALYSIS_EACH(const analysis_policy_verdict, v, verdicts)
+            if (v->kind == kind)
+                g_ptr_array_add(names, (gpointer)v->policy);
+        if (kind == ANALYSIS_VERDICT_IDENTICAL && names->len > 1)
+            g_string_append_printf(out, "identical: %u policies\n", names->len);
+        else
+            put_named_list(out, "", analysis_verdict_words(kind), names);
+    }
+}
+
+/* The names of the scenarios in which a policy's result passes a test; g_ptr_array_unref. */
+static GPtrArray *scenarios_where(const analysis_policy_verdict *v,
+                                  bool (*test)(const analysis_regress_policy *result))
+{
+    GPtrArray *names = g_ptr_array_new();
+    ANALYSIS_EACH_IN(const analysis_finding, f, v->detected)
+        if (test(f->result))
+            g_ptr_array_add(names, (gpointer)f->scenario);
+    return names;
+}
+
+static bool result_differs(const analysis_regress_policy *result)
+{
+    return result->differing > 0;
+}
+
+static bool result_is_remeasured(const analysis_regress_policy *result)
+{
+    return result->remeasured > 0;
+}
+
+static bool result_lacks_baseline(const analysis_regress_policy *result)
+{
+    return result->unmatched > 0;
+}
+
+static bool result_is_skipped(const analysis_regress_policy *result)
+{
+    return result->skipped != NULL;
+}
+
+static void put_scenarios_where(const analysis_policy_verdict *v, const char *what,
+                                bool (*test)(const analysis_regress_policy *result), GString *out)
+{
+    g_autoptr(GPtrArray) names = scenarios_where(v, test);
+    g_autofree char *head = g_strdup_printf("%s in %u of %u scenarios", what, names->len,
+                                            v->detected->len);
+    put_named_list(out, "  ", head, names);
+}
+
+static void put_verdict_heading(const analysis_policy_verdict *v, const analysis_style *style,
+                                GString *out)
+{
+    g_string_append_printf(out, "\n%s%s: %s%s", style->colour ? "\033[1m" : "", v->policy,
+                           analysis_verdict_words(v->kind), style->colour ? "\033[0m" : "");
+    guint contrary = v->kind == ANALYSIS_VERDICT_WORSE ? v->better : v->worse;
+    if (contrary > 0)
+        g_string_append_printf(out, ", although %u result%s %s", contrary,
+                               contrary == 1 ? " is" : "s are",
+                               v->kind == ANALYSIS_VERDICT_WORSE ? "better" : "worse");
+    g_string_append_c(out, '\n');
+}
+
+static void put_judged_metrics(const analysis_policy_verdict *v, const analysis_style *style,
+                               GString *out)
+{
+    ANALYSIS_EACH_IN(const analysis_finding, f, v->judged) {
+        if (f->result->answer != ANALYSIS_MOVED)
+            continue;
+        g_string_append_printf(out, "  %s, %u replications:\n", f->scenario, f->result->pairs);
+        analysis_regress_moves(f->result, style, "    ", out);
+    }
+    if (v->kind == ANALYSIS_VERDICT_UNJUDGED)
+        g_string_append(out, "  the calm scenarios have too few replications with a baseline\n");
+    else if (v->kind == ANALYSIS_VERDICT_NEUTRAL && v->differing == 0)
+        g_string_append_printf(out, "  all %u calm runs have the same events, so they say nothing "
+                               "about this change\n", v->pairs);
+    else if (v->kind == ANALYSIS_VERDICT_NEUTRAL)
+        g_string_append_printf(out, "  %u of %u calm runs differ\n", v->differing, v->pairs);
+}
+
+/* Say each change of the configuration once, although several scenarios show it. */
+static void put_changed_configurations(const analysis_policy_verdict *v, GString *out)
+{
+    g_autoptr(GHashTable) said = g_hash_table_new(g_str_hash, g_str_equal);
+    ANALYSIS_EACH_IN(const analysis_finding, f, v->detected) {
+        char *sentence = f->result->other_config;
+        if (sentence && f->result->answer != ANALYSIS_IDENTICAL && g_hash_table_add(said, sentence))
+            put_indented(out, "  ", sentence);
+    }
+}
+
+static void put_skipped_scenarios(const analysis_policy_verdict *v, GString *out)
+{
+    g_autoptr(GPtrArray) skipped = scenarios_where(v, result_is_skipped);
+    if (skipped->len > 0)
+        g_string_append_printf(out, "  skipped %u of %u scenarios, which it cannot run:\n",
+                               skipped->len, v->detected->len);
+    ANALYSIS_EACH_IN(const analysis_finding, f, v->detected)
+        if (f->result->skipped)
+            g_string_append_printf(out, "    %s%s: %s\n", f->scenario,
+                                   f->result->ran_before ? ", which it could run before" : "",
+                                   f->result->skipped);
+}
+
+void analysis_verdicts_text(const GPtrArray *verdicts, const analysis_style *style, GString *out)
+{
+    put_verdict_summary(verdicts, out);
+    for (analysis_verdict_kind kind = 0; kind < ANALYSIS_VERDICT_KINDS; kind++)
+        ANALYSIS_EACH(const analysis_policy_verdict, v, verdicts) {
+            if (v->kind != kind)
+                continue;
+            g_autoptr(GString) evidence = g_string_new(NULL);
+            put_judged_metrics(v, style, evidence);
+            put_scenarios_where(v, "runs differ", result_differs, evidence);
+            put_scenarios_where(v, "equal runs have other metrics", result_is_remeasured, evidence);
+            if (v->changed > 0)
+                put_scenarios_where(v, "no baseline", result_lacks_baseline, evidence);
+            put_changed_configurations(v, evidence);
+            put_skipped_scenarios(v, evidence);
+            if (evidence->len > 0)
+                put_verdict_heading(v, style, out);
+            g_string_append(out, evidence->str);
+        }
+}
+
+static void put_json_verdict(const analysis_policy_verdict *v, GString *out)
+{
+    g_autoptr(GPtrArray) differing = scenarios_where(v, result_differs);
+    g_autoptr(GPtrArray) skipped = scenarios_where(v, result_is_skipped);
+    analysis_json_begin(out, 4, NULL, '{');
+    analysis_json_text(out, "policy", v->policy);
+    analysis_json_text(out, "verdict", analysis_verdict_words(v->kind));
+    analysis_json_number(out, "better", v->better);
+    analysis_json_number(out, "worse", v->worse);
+    analysis_json_texts(out, "differs_in", differing);
+    analysis_json_texts(out, "skipped", skipped);
+    analysis_json_close(out, "}");
+}
+
+void analysis_verdicts_json(const GPtrArray *verdicts, const analysis_regress *detected,
+                            const analysis_regress *judged, GString *out)
+{
+    analysis_json_open(out, NULL, '{');
+    analysis_json_open(out, "verdicts", '[');
+    ANALYSIS_EACH(const analysis_policy_verdict, v, verdicts)
+        put_json_verdict(v, out);
+    analysis_json_close(out, "]");
+    analysis_regress_json_members(detected, out);
+    if (judged) {
+        analysis_json_begin(out, 2, "judged", '{');
+        analysis_regress_json_members(judged, out);
+        analysis_json_close(out, "}");
+    } else {
+        analysis_json_null(out, "judged");
+    }
+    analysis_json_close(out, "}\n");
+}

@@ -1,0 +1,281 @@
+/* See session.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/regress/session.h"
+
+#include <string.h>
+
+#include "sim/common/say.h"
+#include "sim/regress/step.h"
+#include "sim/regress/suite.h"
+#include "version.h"
+
+static const double level = 0.95;
+
+static const char *const form_names[] = {
+    [SIM_REGRESS_SHORT] = "short", [SIM_REGRESS_FULL] = "full",
+    [SIM_REGRESS_QUICK] = SIM_SUITE_NAME};
+
+void sim_regress_outcome_clear(sim_regress_outcome *o)
+{
+    g_free(o->folder);
+    g_clear_pointer(&o->items, g_ptr_array_unref);
+    g_clear_pointer(&o->stale, g_ptr_array_unref);
+    g_clear_pointer(&o->verdicts, g_ptr_array_unref);
+    analysis_regress_free(o->compared);
+    analysis_regress_free(o->judged);
+}
+
+/* ---- reading scenarios and baselines -------------------------------------------------------- */
+
+static int check_regress_options(const sim_regress_options *o)
+{
+    if (o->launch && !o->out)
+        return sim_cli_fail(SIM_EXIT_BAD, "--launch needs --out, in a directory that all machines "
+                            "share");
+    if (o->quick && o->full)
+        return sim_cli_fail(SIM_EXIT_BAD, "--quick and --full exclude each other");
+    if (o->policies && !o->quick)
+        return sim_cli_fail(SIM_EXIT_BAD, "--policy needs --quick; other scenarios list their "
+                            "policies in [" SIM_REGRESS_GROUP "]");
+    return SIM_EXIT_DONE;
+}
+
+static char *baselines_folder(const sim_regress_outcome *outcome)
+{
+    const char *given = outcome->options->baseline;
+    const char *usual = outcome->form == SIM_REGRESS_FULL ? "results/baselines/full"
+                                                          : "results/baselines";
+    if (outcome->form != SIM_REGRESS_QUICK)
+        return g_strdup(given ? given : usual);
+    g_autofree char *folder = sim_suite_folder(given ? given : usual);
+    bool may_use_shipped = !given && outcome->purpose == SIM_FOR_REGRESS &&
+                           !g_file_test(folder, G_FILE_TEST_EXISTS);
+    char *shipped = may_use_shipped ? sim_suite_shipped_baselines() : NULL;
+    return shipped ? shipped : g_steal_pointer(&folder);
+}
+
+static int read_regress_set(sim_regress_outcome *outcome)
+{
+    const sim_regress_options *o = outcome->options;
+    sim_regress_choice choice = {.form = outcome->form, .scenarios = o->rest,
+                                 .policies = o->policies};
+    if (!sim_jobs_of(o->jobs, (int)g_get_num_processors(), &outcome->jobs) ||
+        !sim_cli_number("--replications", o->replications, SIM_REGRESS_MOST_REPLICATIONS,
+                        &choice.at_most))
+        return SIM_EXIT_BAD;
+    g_autoptr(GPtrArray) errors = sim_errors_new();
+    outcome->items = sim_regress_items(&choice, errors);
+    if (errors->len > 0 || !o->policies)
+        return sim_cli_errors(errors);
+    ANALYSIS_EACH(const sim_regress_item, item, outcome->items)
+        if (item->cases->len > 0)
+            return SIM_EXIT_DONE;
+    return sim_cli_fail(SIM_EXIT_BAD, "none of these scenarios runs `%s`", o->policies[0]);
+}
+
+static int read_baseline(const sim_regress_outcome *outcome, sim_regress_item *item)
+{
+    GError *error = NULL;
+    const char *form = form_names[outcome->form];
+    g_autofree char *name = g_strconcat(item->name, ".txt", NULL);
+    item->path = g_build_filename(outcome->folder, name, NULL);
+    item->old = analysis_baseline_read(item->path, &error);
+    if (error && !g_error_matches(error, G_FILE_ERROR, G_FILE_ERROR_NOENT))
+        return sim_cli_failure(NULL, error);
+    g_clear_error(&error);
+    if (item->old && strcmp(item->old->scenario, item->name) != 0)
+        return sim_cli_fail(SIM_EXIT_BAD, "%s: is the baseline of scenario `%s`, not of `%s`",
+                            item->path, item->old->scenario, item->name);
+    if (item->old && strcmp(item->old->form, form) != 0)
+        return sim_cli_fail(SIM_EXIT_BAD, "%s: is a baseline of the %s form, and this run uses the "
+                            "%s form", item->path, item->old->form, form);
+    return SIM_EXIT_DONE;
+}
+
+/* The quick suite and the other scenarios never claim each other's baselines. */
+static bool is_stale_baseline(const sim_regress_outcome *outcome, const char *path)
+{
+    ANALYSIS_EACH(const sim_regress_item, item, outcome->items)
+        if (strcmp(item->path, path) == 0)
+            return false;
+    g_autoptr(analysis_baseline) b = analysis_baseline_read(path, NULL);
+    return b && (strcmp(b->form, SIM_SUITE_NAME) == 0) == (outcome->form == SIM_REGRESS_QUICK);
+}
+
+/* This is done before the first run, so that errors come early. */
+static int read_baselines(sim_regress_outcome *outcome)
+{
+    int code = SIM_EXIT_DONE;
+    ANALYSIS_EACH(sim_regress_item, item, outcome->items) {
+        int one = read_baseline(outcome, item);
+        code = MAX(code, one);
+    }
+    g_autoptr(GPtrArray) paths = sim_cli_files(outcome->folder, "", ".txt");
+    ANALYSIS_EACH(const char, path, paths)
+        if (!outcome->options->rest && is_stale_baseline(outcome, path))
+            g_ptr_array_add(outcome->stale, g_strdup(path));
+    return code;
+}
+
+/* ---- the first step ------------------------------------------------------------------------- */
+
+static GArray *step_parts_new(void)
+{
+    return g_array_new(FALSE, FALSE, sizeof(sim_step_part));
+}
+
+static analysis_baseline *empty_baseline(const sim_regress_outcome *outcome,
+                                         const sim_regress_item *item)
+{
+    return analysis_baseline_new(item->name, SIM_CODE_VERSION, form_names[outcome->form]);
+}
+
+/* A run of each of the user's policies in the first calm scenario. A policy that fails even there
+ * is broken, and the user should see one error, not a list of skipped scenarios. */
+static GArray *trial_parts(const sim_regress_outcome *outcome)
+{
+    GArray *parts = step_parts_new();
+    ANALYSIS_EACH(const sim_regress_item, item, outcome->items) {
+        if (!item->calm || parts->len > 0)
+            continue;
+        ANALYSIS_EACH(sim_regress_case, c, item->cases)
+            if (c->plan && sim_regress_is_from_file(c))
+                g_array_append_val(parts, ((sim_step_part){item, c, .replications = 1}));
+    }
+    return parts;
+}
+
+static int make_first_runs(sim_regress_outcome *outcome)
+{
+    g_autoptr(GArray) trial = trial_parts(outcome), parts = step_parts_new();
+    bool may_skip = false;
+    ANALYSIS_EACH(sim_regress_item, item, outcome->items) {
+        item->now = item->skipped ? NULL : empty_baseline(outcome, item);
+        ANALYSIS_EACH(sim_regress_case, c, item->cases) {
+            sim_step_part part = {item, c, item->calm ? 1 : item->replications, item->now};
+            if (c->plan)
+                g_array_append_val(parts, part);
+            may_skip |= outcome->form == SIM_REGRESS_QUICK && sim_regress_is_from_file(c);
+        }
+    }
+    int code = sim_step_run(outcome, trial, false);
+    return code == SIM_EXIT_DONE ? sim_step_run(outcome, parts, may_skip) : code;
+}
+
+/* A test on no scenario at all must not pass. */
+static int check_something_ran(const sim_regress_outcome *outcome)
+{
+    ANALYSIS_EACH(const analysis_policy_verdict, v, outcome->verdicts) {
+        guint skipped = 0;
+        ANALYSIS_EACH_IN(const analysis_finding, f, v->detected)
+            skipped += f->result->skipped != NULL;
+        if (skipped == v->detected->len)
+            return sim_cli_fail(SIM_EXIT_CANNOT, "%s can run none of the scenarios: %s", v->policy,
+                                g_array_index(v->detected, analysis_finding, 0).result->skipped);
+    }
+    return SIM_EXIT_DONE;
+}
+
+static int compare_first_runs(sim_regress_outcome *outcome)
+{
+    analysis_regress *compared = outcome->compared = analysis_regress_new(level);
+    ANALYSIS_EACH(sim_regress_item, item, outcome->items) {
+        if (outcome->form == SIM_REGRESS_QUICK && item->now)
+            analysis_verdicts_keep_metrics(item->now);
+        if (item->now)
+            analysis_regress_add(compared, item->old, item->now);
+        else
+            analysis_regress_skip(compared, item->name, item->skipped);
+        ANALYSIS_EACH(const sim_regress_case, c, item->cases)
+            if (c->skipped)
+                analysis_regress_skip_policy(compared, c->label, c->skipped);
+        item->compared = g_ptr_array_index(compared->scenarios, compared->scenarios->len - 1);
+    }
+    analysis_regress_judge(compared);
+    if (outcome->form != SIM_REGRESS_QUICK)
+        return SIM_EXIT_DONE;
+    /* The warning about few replications does not apply: verdicts come from the second step. */
+    g_ptr_array_set_size(compared->notes, 0);
+    outcome->verdicts = analysis_verdicts_of(compared, NULL);
+    return check_something_ran(outcome);
+}
+
+int sim_regress_run(sim_regress_purpose purpose, const sim_regress_options *o,
+                    sim_regress_outcome *outcome)
+{
+    *outcome = (sim_regress_outcome){
+        .purpose = purpose, .options = o, .stale = g_ptr_array_new_with_free_func(g_free),
+        .form = o->quick ? SIM_REGRESS_QUICK : o->full ? SIM_REGRESS_FULL : SIM_REGRESS_SHORT,
+        .begun_us = g_get_monotonic_time()};
+    outcome->folder = baselines_folder(outcome);
+    int code = check_regress_options(o);
+    if (code == SIM_EXIT_DONE)
+        code = read_regress_set(outcome);
+    if (code == SIM_EXIT_DONE)
+        code = read_baselines(outcome);
+    if (code == SIM_EXIT_DONE)
+        code = make_first_runs(outcome);
+    return code == SIM_EXIT_DONE ? compare_first_runs(outcome) : code;
+}
+
+/* ---- the second step ------------------------------------------------------------------------ */
+
+static bool policy_has_changed(const sim_regress_outcome *outcome, const char *label)
+{
+    ANALYSIS_EACH(const analysis_policy_verdict, v, outcome->verdicts)
+        if (strcmp(v->policy, label) == 0)
+            return v->changed > 0;
+    return false;
+}
+
+static bool configuration_has_changed(const sim_regress_item *item, const char *label)
+{
+    ANALYSIS_EACH(const analysis_regress_policy, p, item->compared->policies)
+        if (strcmp(p->policy, label) == 0)
+            return p->other_config != NULL;
+    return false;
+}
+
+/* How many replications of a calm scenario this policy needs; 0 if it needs none. */
+static int64_t replications_needed(const sim_regress_outcome *outcome, const sim_regress_item *item,
+                                   const sim_regress_case *c)
+{
+    const analysis_baseline_policy *old =
+        item->old ? analysis_baseline_find(item->old, c->label) : NULL;
+    int64_t stored = old ? old->runs->len : 0;
+    bool changed = policy_has_changed(outcome, c->label);
+    if (c->skipped)
+        return 0;
+    if (outcome->purpose == SIM_FOR_REGRESS)
+        return changed ? MIN(stored, item->replications) : 0;
+    bool outdated = stored != item->replications || configuration_has_changed(item, c->label);
+    return changed || outdated ? item->replications : 0;
+}
+
+int sim_regress_replicate(sim_regress_outcome *outcome)
+{
+    g_autoptr(GArray) parts = step_parts_new();
+    ANALYSIS_EACH(sim_regress_item, item, outcome->items)
+        ANALYSIS_EACH(sim_regress_case, c, item->cases) {
+            int64_t n = item->calm ? replications_needed(outcome, item, c) : 0;
+            if (n == 0)
+                continue;
+            if (!item->replicated)
+                item->replicated = empty_baseline(outcome, item);
+            g_array_append_val(parts, ((sim_step_part){item, c, n, item->replicated}));
+        }
+    int code = sim_step_run(outcome, parts, false);
+    if (code != SIM_EXIT_DONE || parts->len == 0)
+        return code;
+    outcome->judged = analysis_regress_new(level);
+    ANALYSIS_EACH(const sim_regress_item, item, outcome->items) {
+        if (!item->replicated)
+            continue;
+        analysis_verdicts_keep_metrics(item->replicated);
+        analysis_regress_add(outcome->judged, item->old, item->replicated);
+    }
+    analysis_regress_judge(outcome->judged);
+    g_ptr_array_unref(outcome->verdicts);
+    outcome->verdicts = analysis_verdicts_of(outcome->compared, outcome->judged);
+    return SIM_EXIT_DONE;
+}

@@ -1,0 +1,323 @@
+/* See set.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/regress/set.h"
+
+#include <string.h>
+
+#include "models/config/config.h"
+#include "sim/engine/engine.h"
+#include "sim/regress/suite.h"
+#include "sim/scenario/shipped.h"
+
+#define FOLDER "scenarios"
+
+enum { REPLICATIONS = 20 };
+static const int64_t short_ns = 60 * SIM_SECOND_NS;
+
+static const char *const usual_policies[] = {"static-dhaad", "hybrid:safe", "hybrid:tuned"};
+
+static void regress_case_free(gpointer p)
+{
+    sim_regress_case *c = p;
+    g_free(c->label);
+    sim_plan_free(c->plan);
+    g_free(c->skipped);
+    g_strfreev(c->options);
+    g_free(c);
+}
+
+static void regress_item_free(gpointer p)
+{
+    sim_regress_item *item = p;
+    g_free(item->file);
+    g_free(item->name);
+    g_free(item->skipped);
+    g_free(item->path);
+    g_ptr_array_free(item->cases, TRUE);
+    analysis_baseline_free(item->old);
+    analysis_baseline_free(item->now);
+    analysis_baseline_free(item->replicated);
+    g_free(item);
+}
+
+const sim_regress_case *sim_regress_case_of(const sim_regress_item *item, const char *label)
+{
+    ANALYSIS_EACH(const sim_regress_case, c, item->cases)
+        if (strcmp(c->label, label) == 0)
+            return c;
+    return NULL;
+}
+
+bool sim_regress_is_from_file(const sim_regress_case *c)
+{
+    return !c->plan || sim_config_section(c->plan->config, "policy")->variant->file != NULL;
+}
+
+/* ---- the settings of the runs --------------------------------------------------------------- */
+
+static void add_item_override(GArray *list, const char *section, const char *key, const char *value)
+{
+    const sim_override o = {.section = section, .instance = "", .key = key, .value = value,
+                            .option = "[" SIM_REGRESS_GROUP "]"};
+    g_array_append_val(list, o);
+}
+
+/* If [regress] gives no duration, run a minute at most, with a warm-up shortened in proportion. */
+static void add_short_time(const sim_regress *r, const model_scenario_config *s, GArray *list)
+{
+    if (sim_regress_overrides(r, "scenario.duration") || s->duration_ns <= short_ns)
+        return;
+    const int64_t warm_up_ns =
+        (int64_t)((double)s->warm_up_ns * ((double)short_ns / (double)s->duration_ns));
+    add_item_override(list, "scenario", "duration",
+                      analysis_print("%" G_GINT64_FORMAT " ns", short_ns));
+    if (!sim_regress_overrides(r, "scenario.warm-up"))
+        add_item_override(list, "scenario", "warm-up",
+                          analysis_print("%" G_GINT64_FORMAT " ns", warm_up_ns));
+}
+
+static GArray *item_overrides_of(const sim_regress *r, const sim_config *config,
+                                 sim_regress_form form)
+{
+    static const char *const recorded[][2] = {
+        {"events", "off"}, {"histograms", "off"}, {"per-mobile-node", "off"}, {"sample", "10 s"}};
+    GArray *list = sim_overrides_new();
+    if (form == SIM_REGRESS_SHORT) {
+        add_short_time(r, sim_config_section(config, "scenario")->base, list);
+        sim_overrides_extend(list, r->overrides);
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(recorded); i++)
+        add_item_override(list, "record", recorded[i][0], recorded[i][1]);
+    /* Storing these two tables would take about as long as the runs of the quick suite. */
+    add_item_override(list, "record", "fingerprints", form == SIM_REGRESS_QUICK ? "off" : "on");
+    if (form == SIM_REGRESS_QUICK)
+        add_item_override(list, "record", "decisions", "off");
+    return list;
+}
+
+/* "--policy", "fair", "--set", "scenario.duration=2 min". [record] does not change a run. */
+static char **repeating_options(const char *policy, const GArray *overrides)
+{
+    g_autoptr(GStrvBuilder) words = g_strv_builder_new();
+    g_strv_builder_add_many(words, "--policy", policy, NULL);
+    ANALYSIS_EACH_IN(const sim_override, o, overrides) {
+        g_autofree char *text = sim_override_text(o);
+        if (strcmp(o->section, "record") != 0)
+            g_strv_builder_add_many(words, "--set", text, NULL);
+    }
+    return g_strv_builder_end(words);
+}
+
+/* ---- the policies of a scenario ------------------------------------------------------------- */
+
+typedef struct set_reader {
+    const sim_regress_choice *choice;
+    GPtrArray *labels;          /* char *: in the quick suite, of each of choice->policies */
+    GPtrArray *errors;
+    sim_regress_item *item;     /* the scenario that is being read */
+    const GArray *overrides;    /* sim_override, for its runs */
+} set_reader;
+
+/* Returns NULL with errors appended. */
+static sim_plan *plan_under(const set_reader *s, const char *policy, GPtrArray *errors)
+{
+    sim_inputs none = {0};
+    g_autoptr(sim_config) config =
+        sim_inputs_parse(&none, s->item->file, policy,
+                         (const sim_override *)(const void *)s->overrides->data, s->overrides->len,
+                         errors);
+    if (!config || !sim_inputs_check(config, errors))
+        return NULL;
+    GError *error = NULL;
+    sim_plan *plan = sim_plan_of(g_steal_pointer(&config), &error);
+    if (!plan)
+        g_ptr_array_add(errors, error);
+    return plan;
+}
+
+/* Takes ownership of the plan, which may be NULL. */
+static sim_regress_case *add_regress_case(const set_reader *s, const char *policy,
+                                          const char *label, sim_plan *plan)
+{
+    if (sim_regress_case_of(s->item, label))
+        g_ptr_array_add(s->errors, g_error_new(SIM_CONFIG_ERROR, SIM_ERROR_BAD, "%s: ["
+                                               SIM_REGRESS_GROUP "] has `%s` twice", s->item->file,
+                                               label));
+    sim_regress_case *c = g_new0(sim_regress_case, 1);
+    *c = (sim_regress_case){.label = g_strdup(label), .plan = plan,
+                            .options = repeating_options(policy, s->overrides)};
+    g_ptr_array_add(s->item->cases, c);
+    return c;
+}
+
+static void add_listed_policy(const set_reader *s, const char *policy)
+{
+    sim_plan *plan = plan_under(s, policy, s->errors);
+    if (!plan)
+        return;
+    bool quick = s->choice->form == SIM_REGRESS_QUICK;
+    g_autofree char *label = quick ? sim_suite_label(plan->config) : g_strdup(plan->policy);
+    if (!s->labels || g_ptr_array_find_with_equal_func(s->labels, label, g_str_equal, NULL))
+        add_regress_case(s, policy, label, plan);
+    else
+        sim_plan_free(plan);
+}
+
+/* The quick suite was not written for the user's policy, so a conflict of settings is no error. */
+static void add_users_policy(const set_reader *s, const char *policy, const char *label)
+{
+    g_autoptr(GPtrArray) conflicts = sim_errors_new();
+    sim_regress_case *c = add_regress_case(s, policy, label, plan_under(s, policy, conflicts));
+    if (!c->plan)
+        c->skipped = g_strdup(((const GError *)g_ptr_array_index(conflicts, 0))->message);
+}
+
+/* The policies that a scenario runs unless the user names some; g_ptr_array_unref. */
+static GPtrArray *listed_policies(const sim_regress *r, sim_regress_form form)
+{
+    if (r->policies)
+        return g_ptr_array_copy(r->policies, NULL, NULL);
+    if (form == SIM_REGRESS_QUICK)
+        return sim_suite_built_in();
+    GPtrArray *usual = g_ptr_array_new();
+    for (size_t i = 0; i < G_N_ELEMENTS(usual_policies); i++)
+        g_ptr_array_add(usual, (gpointer)usual_policies[i]);
+    return usual;
+}
+
+static void add_item_cases(const set_reader *s, const sim_regress *r)
+{
+    char **named = s->choice->policies;
+    if (named && s->choice->form != SIM_REGRESS_QUICK) {
+        for (char **policy = named; *policy; policy++)
+            add_listed_policy(s, *policy);
+        return;
+    }
+    g_autoptr(GPtrArray) listed = listed_policies(r, s->choice->form);
+    guint before = s->errors->len;
+    for (guint i = 0; i < listed->len && s->errors->len == before; i++)
+        add_listed_policy(s, g_ptr_array_index(listed, i));
+    for (guint i = 0; named && named[i]; i++)
+        if (sim_scenario_is_file(named[i]))
+            add_users_policy(s, named[i], g_ptr_array_index(s->labels, i));
+}
+
+/* The labels of the policies that the user has named, found by reading `file` under each. */
+static GPtrArray *labels_of_named(char **policies, const char *file, GPtrArray *errors)
+{
+    GPtrArray *labels = g_ptr_array_new_with_free_func(g_free);
+    sim_inputs none = {0};
+    sim_override nothing = {0};
+    for (char **policy = policies; *policy; policy++) {
+        g_autoptr(sim_config) config = sim_inputs_parse(&none, file, *policy, &nothing, 0, errors);
+        if (!config)
+            continue;
+        char *label = sim_suite_label(config);
+        const char *problem = NULL;
+        if (g_strcmp0(sim_section_giver(sim_config_section(config, "system"), "kind"),
+                      "--policy") == 0)
+            problem = "names a system, which the scenarios of the quick suite choose themselves";
+        else if (g_ptr_array_find_with_equal_func(labels, label, g_str_equal, NULL))
+            problem = "has the name of another policy in the list";
+        if (problem)
+            g_ptr_array_add(errors, g_error_new(SIM_CONFIG_ERROR, SIM_ERROR_BAD,
+                                                "--policy: `%s` %s", *policy, problem));
+        g_ptr_array_add(labels, label);
+    }
+    return labels;
+}
+
+/* ---- the scenarios -------------------------------------------------------------------------- */
+
+/* Refuse a second scenario with the same name, because baselines are found by name. */
+static bool is_new_scenario_name(const GPtrArray *items, const sim_regress_item *item,
+                                 GPtrArray *errors)
+{
+    ANALYSIS_EACH(const sim_regress_item, other, items) {
+        if (strcmp(other->name, item->name) != 0)
+            continue;
+        g_ptr_array_add(errors, g_error_new(SIM_CONFIG_ERROR, SIM_ERROR_BAD, "%s: its name `%s` is "
+                        "also that of %s, and baselines are found by name", item->file, item->name,
+                        other->file));
+        return false;
+    }
+    return true;
+}
+
+static void add_regress_item(set_reader s, GPtrArray *items, const char *file)
+{
+    sim_inputs none = {0};
+    sim_override nothing = {0};
+    g_autoptr(sim_regress) r = sim_inputs_regress(file, s.errors);
+    g_autoptr(sim_config) config = r ? sim_inputs_parse(&none, file, NULL, &nothing, 0, s.errors)
+                                     : NULL;
+    if (!config)
+        return;
+    g_autofree char *name = sim_scenario_name(config);
+    const char *missing = r->optional ? sim_scenario_missing_file(config) : NULL;
+    int64_t most = s.choice->at_most > 0 ? s.choice->at_most : G_MAXINT64;
+    s.item = g_new0(sim_regress_item, 1);
+    *s.item = (sim_regress_item){
+        .file = g_strdup(file), .name = sim_safe_name(name),
+        .skipped = missing ? g_strdup_printf("there is no file %s", missing) : NULL,
+        .cases = g_ptr_array_new_with_free_func(regress_case_free),
+        .replications = MIN(r->replications ? r->replications : REPLICATIONS, most),
+        .calm = s.choice->form == SIM_REGRESS_QUICK && sim_suite_is_calm(file)};
+    g_autoptr(GArray) overrides = item_overrides_of(r, config, s.choice->form);
+    s.overrides = overrides;
+    if (is_new_scenario_name(items, s.item, s.errors) && !missing)
+        add_item_cases(&s, r);
+    g_ptr_array_add(items, s.item);
+}
+
+/* The scenarios of the folder, and those of its subfolders that have a [regress] group themselves,
+ * not just by `include`. */
+static GPtrArray *all_scenarios(void)
+{
+    GPtrArray *all = sim_scenarios_in(FOLDER);
+    for (guint i = all->len; i-- > 0;) {
+        const char *file = g_ptr_array_index(all, i);
+        g_autofree char *text = NULL;
+        if (strchr(file + strlen(FOLDER "/"), '/') &&
+            !(g_file_get_contents(file, &text, NULL, NULL) &&
+              g_regex_match_simple("^\\[" SIM_REGRESS_GROUP "\\]", text, G_REGEX_MULTILINE, 0)))
+            g_ptr_array_remove_index(all, i);
+    }
+    return all;
+}
+
+static GPtrArray *chosen_files(const sim_regress_choice *choice, GPtrArray *errors)
+{
+    if (choice->form == SIM_REGRESS_QUICK)
+        return sim_suite_files(choice->scenarios, errors);
+    GPtrArray *files = choice->scenarios ? g_ptr_array_new_with_free_func(g_free) : all_scenarios();
+    for (char **name = choice->scenarios; name && *name; name++) {
+        char *file = g_strdup(*name);
+        sim_scenario_find(&file);
+        g_ptr_array_add(files, file);
+    }
+    if (files->len == 0)
+        g_ptr_array_add(errors, g_error_new(SIM_CONFIG_ERROR, SIM_ERROR_BAD, "there is no "
+                                            "directory `" FOLDER "` with scenarios here: name "
+                                            "them, or go to the repository's directory"));
+    return files;
+}
+
+GPtrArray *sim_regress_items(const sim_regress_choice *choice, GPtrArray *errors)
+{
+    GPtrArray *items = g_ptr_array_new_with_free_func(regress_item_free);
+    guint before = errors->len;
+    g_autoptr(GPtrArray) files = chosen_files(choice, errors);
+    g_autoptr(GPtrArray) labels = NULL;
+    /* The last file of the quick suite is a calm scenario, whose settings suit every policy. */
+    if (errors->len == before && choice->policies && choice->form == SIM_REGRESS_QUICK) {
+        g_autoptr(GPtrArray) suite = sim_suite_files(NULL, errors);
+        labels = labels_of_named(choice->policies, suite->pdata[suite->len - 1], errors);
+    }
+    if (errors->len > before)
+        return items;
+    ANALYSIS_EACH(const char, file, files)
+        add_regress_item((set_reader){.choice = choice, .labels = labels, .errors = errors}, items,
+                         file);
+    return items;
+}

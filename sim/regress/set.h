@@ -1,0 +1,52 @@
+/* The scenarios and policies that `regress` and `bless` run.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/regress/regress.h"
+#include "sim/runs/batch.h"
+
+typedef enum sim_regress_form {
+    SIM_REGRESS_SHORT,          /* scenarios as their [regress] sections shorten them */
+    SIM_REGRESS_FULL,           /* scenarios as they are written */
+    SIM_REGRESS_QUICK           /* the quick suite (suite.h) */
+} sim_regress_form;
+
+/* One scenario under one policy. */
+typedef struct sim_regress_case {
+    char *label;                /* of the policy in the baseline */
+    sim_plan *plan;             /* NULL if the scenario's settings do not suit the policy */
+    char *skipped;              /* why a policy from a file cannot run the scenario; or NULL */
+    char **options;             /* the options of `mip6sim run` that repeat these runs */
+} sim_regress_case;
+
+/* A scenario to run. */
+typedef struct sim_regress_item {
+    char *file, *name;          /* name: of the baseline, fit for a file name */
+    char *skipped;              /* why the scenario is not run; may be NULL */
+    GPtrArray *cases;           /* sim_regress_case */
+    int64_t replications;
+    bool calm;                  /* it is one of the quick suite's scenarios for verdicts */
+    char *path;                 /* of the baseline */
+    analysis_baseline *old;     /* may be NULL */
+    analysis_baseline *now;     /* made from the new runs; may be NULL */
+    /* Of a calm scenario: all replications of the policies that changed; may be NULL. */
+    analysis_baseline *replicated;
+    const analysis_regress_scenario *compared;      /* `now` with `old` */
+} sim_regress_item;
+
+typedef struct sim_regress_choice {
+    sim_regress_form form;
+    char **scenarios;           /* files, or names such as "quickstart"; NULL: all */
+    /* NULL: those of each scenario. In the quick suite, a built-in policy runs only the scenarios
+     * that list it, and a policy from a file runs all. */
+    char **policies;
+    int64_t at_most;            /* largest number of replications; 0: no limit */
+} sim_regress_choice;
+
+/* Returns the sim_regress_item of each scenario; g_ptr_array_unref. Errors are appended. */
+GPtrArray *sim_regress_items(const sim_regress_choice *choice, GPtrArray *errors);
+/* Find the case of a policy; NULL: there is none. */
+const sim_regress_case *sim_regress_case_of(const sim_regress_item *item, const char *label);
+/* Is the policy of this case a program or a shared object? */
+bool sim_regress_is_from_file(const sim_regress_case *c);

@@ -1,0 +1,100 @@
+/* See step.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/regress/step.h"
+
+#include "analysis/base/files.h"
+#include "sim/common/progress.h"
+#include "sim/common/say.h"
+#include "sim/regress/provenance.h"
+
+typedef struct regress_step {
+    const GArray *parts;
+    GArray *run_ids;            /* int64_t: the run of each task, or 0 */
+    guint skipped;              /* the number of tasks that have failed */
+} regress_step;
+
+static void skip_failed_case(void *user, const sim_task *task, const char *why)
+{
+    regress_step *step = user;
+    ANALYSIS_EACH_IN(const sim_step_part, part, step->parts) {
+        if (part->of->plan != task->plan)
+            continue;
+        /* Failures of built-in policies stay uncounted, so that the step fails. */
+        if (!sim_regress_is_from_file(part->of)) {
+            sim_cli_fail(SIM_EXIT_CANNOT, "%s: %s", part->item->name, why);
+            continue;
+        }
+        step->skipped++;
+        if (!part->of->skipped)
+            part->of->skipped = g_strdup(why);
+    }
+}
+
+/* Did the batch fail only because of runs whose cases are now skipped? */
+static bool only_skipped_are_missing(const regress_step *step)
+{
+    guint missing = 0;
+    ANALYSIS_EACH_IN(const int64_t, id, step->run_ids)
+        missing += *id == 0;
+    return step->skipped > 0 && missing == step->skipped && !sim_signals_came();
+}
+
+static bool add_step_results(const regress_step *step, const char *out, GError **error)
+{
+    g_autoptr(analysis_results) results = analysis_results_open(out, error);
+    if (!results)
+        return false;
+    guint at = 0;
+    ANALYSIS_EACH_IN(const sim_step_part, part, step->parts) {
+        const int64_t *ids = &g_array_index(step->run_ids, int64_t, at);
+        analysis_baseline *b = part->into;
+        at += (guint)part->replications;
+        if (!b || part->of->skipped)
+            continue;
+        if (!analysis_baseline_add(b, results, part->of->label, ids, (size_t)part->replications,
+                                   error) ||
+            !sim_provenance_note(part->of->plan, b->policies->pdata[b->policies->len - 1], error))
+            return false;
+    }
+    return true;
+}
+
+static int run_step_into(sim_regress_outcome *outcome, const GArray *parts, bool may_skip,
+                         const char *out)
+{
+    g_autoptr(GArray) tasks = g_array_new(FALSE, FALSE, sizeof(sim_task));
+    g_autoptr(GArray) run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    regress_step step = {.parts = parts, .run_ids = run_ids};
+    ANALYSIS_EACH_IN(const sim_step_part, part, parts)
+        sim_tasks_add(tasks, part->of->plan, 1, part->replications);
+    /* Without --out, results are temporary, so an interrupted batch cannot be continued. */
+    const sim_batch batch = {
+        .out = out, .jobs = outcome->jobs, .launch = outcome->options->launch,
+        .what = outcome->purpose == SIM_FOR_BLESS ? "bless" : "regress", .progress = true,
+        .again = !outcome->options->out, .failed = may_skip ? skip_failed_case : NULL,
+        .user = &step};
+    int code = sim_batch_run(&batch, (const sim_task *)(void *)tasks->data, tasks->len, run_ids);
+    outcome->runs += tasks->len;
+    if (code != SIM_EXIT_DONE && !only_skipped_are_missing(&step))
+        return code;
+    GError *error = NULL;
+    return add_step_results(&step, out, &error) ? SIM_EXIT_DONE : sim_cli_failure(NULL, error);
+}
+
+int sim_step_run(sim_regress_outcome *outcome, const GArray *parts, bool may_skip)
+{
+    if (parts->len == 0)
+        return SIM_EXIT_DONE;
+    if (outcome->options->out) {
+        g_autofree char *out = sim_results_path(outcome->options->out, NULL);
+        return run_step_into(outcome, parts, may_skip, out);
+    }
+    GError *error = NULL;
+    g_autofree char *folder = analysis_scratch_new(&error);
+    if (!folder)
+        return sim_cli_failure(NULL, error);
+    g_autofree char *out = g_build_filename(folder, "runs.db", NULL);
+    int code = run_step_into(outcome, parts, may_skip, out);
+    analysis_remove_folder(folder);
+    return code;
+}
