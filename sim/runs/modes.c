@@ -23,19 +23,11 @@ bool sim_is_fluid(const sim_config *config)
     return false;
 }
 
-/* Is this the size of a buffer, or a queue length that policies refer to? */
-static bool is_buffer_key(const char *name)
-{
-    return g_str_has_prefix(name, "queue-limit") || g_str_has_prefix(name, "reference-") ||
-           strcmp(name, "resolution-queue") == 0;
-}
-
 /* The scaled value of a key, with its unit; NULL if the key does not depend on the rates. */
 static char *scaled_value(const sim_key *key, const char *data, int64_t scale)
 {
-    const bool is_size = (key->kind == SIM_KEY_PACKETS || key->kind == SIM_KEY_BYTES) &&
-                         is_buffer_key(key->name);
-    const bool is_work = key->kind == SIM_KEY_TIME && strcmp(key->name, "per-packet") == 0;
+    const bool is_size = key->scaling == SIM_SCALING_BUFFER;
+    const bool is_work = key->scaling == SIM_SCALING_WORK;
     int64_t value = 0;
     if (is_size || is_work || key->kind == SIM_KEY_RATE || key->kind == SIM_KEY_PPS)
         memcpy(&value, data + key->offset, sizeof value);
@@ -116,15 +108,16 @@ static int64_t next_scale(int64_t scale)
 
 int sim_both_modes_fit(sim_both_modes *both, double seconds)
 {
-    g_autoptr(GPtrArray) errors = sim_errors_new();
+    g_autoptr(GPtrArray) errors = sim_errors_new(), refusals = sim_errors_new();
     const double fluid_s = replication_s(both, NULL, 1, errors);
     double packets_s = replication_s(both, SIM_PACKET_LEVEL, 1, errors);
     both->scale = 1;
     /* Signalling does not scale, so stop when lower rates no longer save much. They would also
-     * leave nothing to check, once packet-level runs are hardly slower than fluid ones. */
+     * leave nothing to check, once packet-level runs are hardly slower than fluid ones. A sample
+     * of sessions is refused once its signalling matters. */
     while (errors->len == 0 && (fluid_s + packets_s) * FEWEST_REPLICATIONS > seconds) {
-        double next_s = replication_s(both, SIM_PACKET_LEVEL, next_scale(both->scale), errors);
-        if (next_s > 0.8 * packets_s || next_s < 2 * fluid_s)
+        double next_s = replication_s(both, SIM_PACKET_LEVEL, next_scale(both->scale), refusals);
+        if (refusals->len > 0 || next_s > 0.8 * packets_s || next_s < 2 * fluid_s)
             break;
         both->scale = next_scale(both->scale);
         packets_s = next_s;
@@ -133,8 +126,11 @@ int sim_both_modes_fit(sim_both_modes *both, double seconds)
     both->replications = (int64_t)fmax(FEWEST_REPLICATIONS,
                                        fmin(seconds / each_s, MOST_REPLICATIONS));
     if (each_s * FEWEST_REPLICATIONS > 2 * seconds)
-        sim_cli_note("the check takes about %s of processor time: lower rates would not shorten it "
-                     "much", sim_effort_text(each_s * FEWEST_REPLICATIONS));
+        sim_cli_note("the check takes about %s of processor time, with rates divided by %"
+                     G_GINT64_FORMAT ": %s", sim_effort_text(each_s * FEWEST_REPLICATIONS),
+                     both->scale, refusals->len > 0
+                         ? "at lower rates, the sample of sessions could not represent signalling"
+                         : "lower rates would not shorten it much");
     return sim_cli_errors(errors);
 }
 
@@ -150,7 +146,8 @@ int sim_both_modes_run(const sim_both_modes *both, const char *step, const char 
         g_ptr_array_add(plans, plan);
         sim_tasks_add(tasks, plan, 1, both->replications);
     }
-    const sim_batch batch = {.out = out, .jobs = both->jobs, .progress = true,
+    /* With `again`, an interrupted batch does not refer the user to the temporary file. */
+    const sim_batch batch = {.out = out, .jobs = both->jobs, .progress = true, .again = true,
                              .what = "check"};
     return sim_batch_run(&batch, (const sim_task *)(void *)tasks->data, tasks->len, NULL);
 }
