@@ -48,6 +48,13 @@ static int64_t reassignment_limit(const model_settings *s)
     return t.rate_limit == MIP6_RATE_FIXED ? t.rate_per_s : MAX(t.rate_per_s, t.rate_max_per_s);
 }
 
+/* slow_reassignments rounds to whole reassignments per second, so 0.7 is as low as it goes. */
+double model_scale_largest_for_policy(const model_settings *s)
+{
+    const double per_s = (double)reassignment_limit(s) / 0.7;
+    return per_s > 0 ? per_s * reassigned_weight(s) : INFINITY;
+}
+
 typedef struct scale_limit {
     double scale;
     char *what;
@@ -84,11 +91,9 @@ double model_scale_largest(const model_settings *s, char **what)
         if (senders > 0 && model_settings_traffic_bps(s, traffic, senders) > 0)
             keep_sessions(&limit, senders, PER_SECTION, where);
     }
-    /* slow_reassignments rounds to whole reassignments per second, so 0.7 is as low as it goes. */
-    const double per_s = (double)reassignment_limit(s) / 0.7;
-    if (per_s > 0)
-        keep_sessions(&limit, present, present / per_s / reassigned_weight(s),
-                      "to keep reassignments as slow as they really are");
+    if (model_scale_largest_for_policy(s) < limit.scale)
+        keep_sessions(&limit, present, present / model_scale_largest_for_policy(s),
+                      "to reproduce the policy's rate of reassignments");
     if (what)
         *what = g_steal_pointer(&limit.what);
     g_free(limit.what);

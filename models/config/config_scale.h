@@ -12,8 +12,11 @@
 /* What a sample of any size cannot represent in this scenario, such as "a flash crowd"; NULL if
  * there is nothing. Free with g_free. */
 char *model_scale_obstacle(const model_settings *settings);
-/* The largest scale that leaves enough simulated sessions for each agent, session limit, cell and
- * [traffic] section. Below 2 if none does. *what, unless NULL: which of them sets it; g_free. */
+/* The largest scale at which the policy's limit on reassignments can be kept; may be infinite. */
+double model_scale_largest_for_policy(const model_settings *settings);
+/* The largest scale that suits the policy, and leaves enough simulated sessions for each agent,
+ * session limit, cell and [traffic] section. Below 2 if none does. *what, unless NULL: which of
+ * them sets it; g_free. */
 double model_scale_largest(const model_settings *settings, char **what);
 /* False with *error if the scenario's `scale` exceeds model_scale_largest. */
 bool model_scale_check(const model_settings *settings, GError **error);
