@@ -28,14 +28,14 @@ int64_t model_start_report_lag_ns(const model_settings *s)
     return start_tuning(s)->queue_tau_ns + 2 * s->home_agents->ra_min_ns;
 }
 
-/* When all first nodes have started, and load reports show 95 % of their traffic. */
-static int64_t start_reported_ns(const model_settings *s)
+int64_t model_start_reported_ns(const model_settings *s)
 {
     return model_settings_start_ns(s) + s->mobile_nodes->start_window_ns +
            3 * (start_tuning(s)->queue_tau_ns + s->home_agents->ra_min_ns);
 }
 
-int64_t model_start_first_change_ns(const model_settings *s)
+/* The first time after the start at which an agent joins, fails or returns. */
+static int64_t start_first_change_ns(const model_settings *s)
 {
     int64_t start_ns = model_settings_start_ns(s), first_ns = INT64_MAX;
     for (uint32_t i = 0; i < s->n_agents; i++)
@@ -51,8 +51,8 @@ int64_t model_start_first_change_ns(const model_settings *s)
 
 int64_t model_start_placed_until_ns(const model_settings *s)
 {
-    int64_t ns = MIN(start_reported_ns(s), s->scenario->warm_up_ns);
-    return MIN(ns, model_start_first_change_ns(s));
+    int64_t ns = MIN(model_start_reported_ns(s), s->scenario->warm_up_ns);
+    return MIN(ns, start_first_change_ns(s));
 }
 
 /* ---- notes ------------------------------------------------------------------------------- */

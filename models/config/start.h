@@ -12,8 +12,8 @@
 bool model_start_is_steady(const model_settings *settings);
 /* The mean time that a change of an agent's load takes to show in its load reports. */
 int64_t model_start_report_lag_ns(const model_settings *settings);
-/* The first time after the start at which an agent joins, fails or returns; INT64_MAX if never. */
-int64_t model_start_first_change_ns(const model_settings *settings);
+/* When all first nodes have started, and load reports show 95 % of their traffic. */
+int64_t model_start_reported_ns(const model_settings *settings);
 /* With a steady start, sessions that arrive before this time are placed like the first ones. */
 int64_t model_start_placed_until_ns(const model_settings *settings);
 /* Says why a start without `steady-start` may bias the results; NULL if it does not. Static

@@ -93,9 +93,19 @@ bool model_has_unprotected_failure(const model_settings *s)
     return !s->home_agents->signalling_priority && s->n_failures > 0;
 }
 
+/* A steady start represents neither an agent that is added nor one that fails before the first
+ * nodes have settled. A later failure is an event of the run, even during the warm-up. */
 bool model_has_agent_change_in_warm_up(const model_settings *s)
 {
-    return model_start_first_change_ns(s) < s->scenario->warm_up_ns;
+    const int64_t start_ns = model_settings_start_ns(s), end_ns = s->scenario->warm_up_ns;
+    const int64_t settled_ns = MIN(model_start_reported_ns(s), end_ns);
+    bool any = false;
+    for (uint32_t i = 0; i < s->n_agents; i++)
+        any |= s->agents[i].own.join_ns > start_ns && s->agents[i].own.join_ns < end_ns;
+    for (const model_failure *f = s->failures; f && f < s->failures + s->n_failures; f++)
+        any |= (f->at_ns > start_ns && f->at_ns < settled_ns) ||
+               (f->until_ns > start_ns && f->until_ns < end_ns);
+    return any;
 }
 
 /* With the default lag of 7 s, a warm-up of 30 s was enough in the tests. */

@@ -71,7 +71,7 @@ static const model_feature features[] = {
     ROW("failures without signalling-priority", YES,
         NO("only the sample registers again, which fills no queue"), YES,
         .applies = model_has_unprotected_failure),
-    ROW("agents that join, fail or return during the warm-up", YES, YES,
+    ROW("agents that join or return during the warm-up, or fail at its beginning", YES, YES,
         NO("it places sessions on the agents of the start"),
         .applies = model_has_agent_change_in_warm_up),
     ROW("redundancy", YES, REFUSED("each binding is synchronised"), UNTESTED,

@@ -145,12 +145,13 @@ Test(models_support, a_steady_start_needs_a_quiet_warm_up)
 #define WARM "[scenario]\nwarm-up = 30 s\n"
     static const char *const quiet[] = {
         WARM POISSON "start = 30 s\n", WARM POISSON "schedule = 0 s 60 %, 30 s 100 %\n",
-        WARM "[home-agent ha1]\njoin = 30 s\n", WARM "[failure f]\nagent = ha1\nat = 40 s\n"};
+        WARM "[home-agent ha1]\njoin = 30 s\n", WARM "[failure f]\nagent = ha1\nat = 28 s\n"};
     static const char *const changing[] = {
         WARM POISSON "start = 10 s\n", WARM POISSON "stop = 20 s\n",
         WARM POISSON "schedule = 10 s 0 %, 20 s 100 %\n", WARM "[home-agent ha1]\njoin = 10 s\n",
         WARM "[mobile-nodes]\ncrowd = 5\ncrowd-start = 20 s\n",
-        WARM "[failure f]\nagent = ha1\nat = 10 s\nuntil = 20 s\n"};
+        WARM "[failure f]\nagent = ha1\nat = 10 s\n",
+        WARM "[failure f]\nagent = ha1\nat = 26 s\nuntil = 29 s\n"};
     for (size_t i = 0; i < G_N_ELEMENTS(quiet); i++)
         expect_support(quiet[i], MODEL_STEADY_START, MODEL_SUPPORTED, NULL);
     for (size_t i = 0; i < G_N_ELEMENTS(changing); i++)
