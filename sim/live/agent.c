@@ -286,7 +286,8 @@ static bool agent_hear_nd(live_agent *a, const mip6_rx *rx, const uint8_t *packe
         m.u.ra.flags &= (uint8_t)~MIP6_RA_HOME_AGENT;   /* it may still be a router */
     live_output_heard(a->output, &h, &m);
     if (m.kind == MIP6_MSG_RA) {
-        live_home_prefix_heard(&a->prefix, &a->config, &h.src, &m.u.ra, agent_now_of(a));
+        live_home_prefix_heard(&a->prefix, &a->config.global, a->config.prefix_len, &h.src,
+                               &m.u.ra, agent_now_of(a));
         adopt_prefix(a);
     }
     if (a->duplicates && (m.kind == MIP6_MSG_NS || m.kind == MIP6_MSG_NA))
@@ -698,6 +699,14 @@ static void report_losses(live_agent *a, live_report *report)
         live_report_loss(report, mip6_drop_name((mip6_drop)i), drops[i]);
 }
 
+/* What to add to the state of an agent that has no trouble. */
+static const char *agent_remark(const live_agent *a)
+{
+    if (live_home_prefix_is_withdrawn(&a->prefix))
+        return ", but the router has withdrawn the home prefix";
+    return a->unheard_ns ? ", but does not hear the advertisements of other agents" : "";
+}
+
 static void agent_make_report(void *self, live_report *report)
 {
     live_agent *a = self;
@@ -709,8 +718,7 @@ static void agent_make_report(void *self, live_report *report)
     live_report_value(report, "state", "%s%s", !a->ha ? "checking its addresses"
                                                : a->stopping ? "leaving"
                                                : troubles[trouble].state,
-                      a->unheard_ns && !trouble
-                          ? ", but does not hear the advertisements of other agents" : "");
+                      trouble ? "" : agent_remark(a));
     bool works = a->ha && a->port && !a->stopping && !trouble;
     live_report_value(report, "works", "%s", works ? "yes" : "no");
     live_totals_report(&a->events.totals, report, works, agent_now_of(a));

@@ -23,8 +23,18 @@ static void follow_prefix(live_home_prefix *h, const mip6_prefix_info *heard, in
     h->advertised.valid_s = (uint32_t)((h->ends_ns - now_ns) / MIP6_SECOND_NS);
 }
 
+/* The preferred lifetime only has a meaning for prefixes from which hosts form addresses. */
+static void follow_deprecation(live_home_prefix *h, const mip6_addr *router,
+                               const mip6_prefix_info *heard)
+{
+    const bool deprecated = heard->valid_s == 0 || (heard->autonomous && heard->preferred_s == 0);
+    if (deprecated && !h->deprecated)
+        live_log(LIVE_WARNING, "the router %s has deprecated the home prefix", live_text(router));
+    h->deprecated = deprecated;
+}
+
 /* The link's router may be a home agent. Agents that are no routers only repeat what it says. */
-void live_home_prefix_heard(live_home_prefix *h, const mip6_ha_config *self,
+void live_home_prefix_heard(live_home_prefix *h, const mip6_addr *own, unsigned length,
                             const mip6_addr *router, const mip6_ra *ra, int64_t now_ns)
 {
     const mip6_prefix_info dropped = {.prefix = h->advertised.prefix,
@@ -34,12 +44,11 @@ void live_home_prefix_heard(live_home_prefix *h, const mip6_ha_config *self,
         return;
     mip6_prefix_info p;
     for (unsigned i = 0; mip6_ra_prefix(ra, i, &p); i++) {
-        if (p.length == self->prefix_len &&
-            mip6_addr_same_prefix(&p.prefix, &self->global, p.length)) {
+        if (p.length == length && mip6_addr_same_prefix(&p.prefix, own, p.length)) {
             follow_prefix(h, &p, now_ns);
             h->router = *router;
             h->missing = 0;
-            h->expired = p.valid_s == 0;
+            follow_deprecation(h, router, &p);
             return;
         }
     }
@@ -60,10 +69,15 @@ bool live_home_prefix_is_doubtful(const live_home_prefix *h)
     return h->missing > 0 && h->missing < WITHOUT_PREFIX;
 }
 
+bool live_home_prefix_is_withdrawn(const live_home_prefix *h)
+{
+    return h->deprecated || (h->advertised.length > 0 && h->missing >= WITHOUT_PREFIX);
+}
+
 /* A prefix that was never advertised may be routed statically, which a single packet proves. */
 bool live_home_prefix_is_gone(const live_home_prefix *h, int64_t now_ns)
 {
-    if (!h->expired && h->missing < WITHOUT_PREFIX)
-        return false;
-    return h->routed_ns == 0 || (h->advertised.length > 0 && now_ns - h->routed_ns > ROUTED_NS);
+    if (live_home_prefix_is_withdrawn(h))
+        return h->routed_ns == 0 || now_ns - h->routed_ns > ROUTED_NS;
+    return h->missing >= WITHOUT_PREFIX && h->routed_ns == 0;
 }

@@ -61,6 +61,7 @@ struct live_probe {
     history protocols[N_PROTOCOLS];
     int route;                  /* interface that the home address's packets take; 0: none */
     bool misrouted;
+    bool resting;
     bool port_closed;           /* the firewall lets no address reach PROBE_PORT of the agent */
     live_verdict verdict;
 };
@@ -255,7 +256,7 @@ static void probe_fired(void *user, int64_t now_ns)
                           !(p->home_link && has_failed(&h[ECHO], now_ns));
     probe_routes(p);
     for (protocol i = 0; i < N_PROTOCOLS; i++)
-        if (!p->home_link || unanswered || i == ECHO)
+        if (!p->home_link || unanswered || (i == ECHO && !p->resting))
             probe_send(p, i, now_ns);
     live_timer_set(p->timer, now_ns + (doubtful ? RETRY_NS : MIP6_SECOND_NS));
 }
@@ -389,6 +390,11 @@ void live_probe_aim(live_probe *p, const mip6_addr *peer, int access, bool at_ho
     p->peer = *peer;
     p->home_link = home_link;
     live_timer_set(p->timer, 0);
+}
+
+void live_probe_rest(live_probe *p, bool resting)
+{
+    p->resting = resting;
 }
 
 const live_verdict *live_probe_verdict(const live_probe *p)

@@ -34,6 +34,8 @@ void live_probe_free(live_probe *p);
 /* Probe this agent or router from now on; unspecified: none. access: index of the access
  * interface. */
 void live_probe_aim(live_probe *p, const mip6_addr *peer, int access, bool at_home);
+/* While resting, probes are sent only if earlier ones have failed. */
+void live_probe_rest(live_probe *p, bool resting);
 const live_verdict *live_probe_verdict(const live_probe *p);
 
 /* Turn a probe that is about to enter the tunnel into its reply, and return the size of that. 0:

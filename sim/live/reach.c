@@ -33,6 +33,10 @@ enum {
  * any moment and overflow it for seconds, and while a proof is overdue. */
 #define STEADY_NS (MIP6_SECOND_NS / 4)
 #define OVERDUE_NS (MIP6_SECOND_NS / 10)
+/* Two nodes contend for a binding if it is taken twice within CONTENDED_NS. The other node has
+ * probably stopped once this one has kept the binding for KEPT_NS, and while proofs arrive. */
+#define CONTENDED_NS (30 * MIP6_SECOND_NS)
+#define KEPT_NS (4 * MIP6_SECOND_NS)
 
 void live_reach_begin(live_reach *r)
 {
@@ -78,6 +82,12 @@ void live_reach_answered(live_reach *r, live_answer answer)
     }
     r->silent_s = MIN(r->silent_s, 1);
     r->give_up_s = r->patience_s;
+}
+
+void live_reach_taken(live_reach *r, int64_t now_ns)
+{
+    r->contended = r->taken_ns != 0 && now_ns - r->taken_ns < CONTENDED_NS;
+    r->taken_ns = now_ns;
 }
 
 live_step live_reach_step(live_reach *r)
@@ -131,6 +141,11 @@ bool live_reach_is_queued(const live_reach *r)
 bool live_reach_is_doubtful(const live_reach *r)
 {
     return r->silent_s >= REFRESH_S && r->answer == LIVE_NO_ANSWER;
+}
+
+bool live_reach_is_contended(const live_reach *r, int64_t now_ns)
+{
+    return r->contended && now_ns - r->taken_ns < (r->silent_s > 0 ? CONTENDED_NS : KEPT_NS);
 }
 
 bool live_reach_is_silent(const live_reach *r, int64_t now_ns)

@@ -32,6 +32,8 @@ typedef struct live_reach {
     int64_t slow_ns;            /* when a proof last came late; 0: never on this link */
     int64_t asked_ns;           /* time of the first request since `returned_ns`; 0: none */
     int64_t rtt_ns;             /* round-trip time of the packet that was returned last */
+    int64_t taken_ns;           /* when another node probably last took the binding; 0: never */
+    bool contended;             /* that happened twice within a short time */
 } live_reach;
 
 /* Begin on another link. */
@@ -45,6 +47,8 @@ void live_reach_returned(live_reach *r, int64_t rtt_ns, int64_t now_ns);
 void live_reach_prove(live_reach *r, int64_t now_ns);
 /* An agent has answered: give the tunnel more time to prove itself. */
 void live_reach_answered(live_reach *r, live_answer answer);
+/* The agent has refused a sequence number, so another node may have taken the binding. */
+void live_reach_taken(live_reach *r, int64_t now_ns);
 /* What to do now. */
 live_step live_reach_step(live_reach *r);
 /* Time until the next step. busy: applications use the tunnel. metered: the link is paid by
@@ -58,5 +62,7 @@ int64_t live_reach_retry(const live_reach *r, bool busy, int64_t now_ns);
 bool live_reach_is_queued(const live_reach *r);
 /* Is there still no proof after refreshing the binding? Then ask whether any agent answers. */
 bool live_reach_is_doubtful(const live_reach *r);
+/* Does another node keep taking the binding? */
+bool live_reach_is_contended(const live_reach *r, int64_t now_ns);
 /* Were several requests for proof in vain? */
 bool live_reach_is_silent(const live_reach *r, int64_t now_ns);

@@ -64,7 +64,8 @@ static void service_route(live_service *s, const live_verdict *v, int64_t now_ns
     if (grace)
         live_timer_set(s->grace, s->unusable_ns + GRACE_NS);
     live_routing_set(s->routing, &(live_routes){
-        .access = n->access, .at_home = n->at_home, .preferred = usable || grace,
+        .access = n->access, .at_home = n->at_home,
+        .preferred = (usable || grace) && !n->withdrawn,
         .router = n->at_home ? n->peer : (mip6_addr){{0}}});
     if (out && !s->aborted)
         live_connecting_abort(*s->home);
@@ -115,6 +116,7 @@ void live_service_update(live_service *s, const live_network *network)
 {
     s->network = *network;
     live_probe_aim(s->probe, &network->peer, network->access, network->at_home);
+    live_probe_rest(s->probe, network->resting);
     service_judge(s);
 }
 

@@ -11,12 +11,14 @@
 /* What the node knows about the network beyond this machine. */
 typedef struct live_network {
     const char *state;          /* for the status */
-    bool works;                 /* the agent returns packets, or the home link's router answers */
+    bool works;                 /* the agent returns packets, or the home link's router does */
     int64_t failed_ns;          /* otherwise, when that was last proven; 0: unknown */
     bool open;                  /* the home address also works outside the tunnel */
     bool in_use;                /* applications exchange packets through the tunnel */
     int access;                 /* index of the access interface; 0: there is none */
     bool at_home;
+    bool withdrawn;             /* the home prefix is, so new connections should avoid it */
+    bool resting;               /* send no probes on the link, which is metered and idle */
     mip6_addr peer;             /* that agent or router; unspecified: there is none */
 } live_network;
 

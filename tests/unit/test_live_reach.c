@@ -163,3 +163,18 @@ Test(live_reach, overdue_requests_are_repeated_for_a_limited_time)
     cr_assert_gt(live_reach_retry(&r, true, now_ns), 0, "a full queue drops some");
     cr_assert_eq(live_reach_retry(&r, false, now_ns), 0, "an idle node does not fill it");
 }
+
+Test(live_reach, contention_ends_soon_after_the_other_node_stops)
+{
+    live_reach r;
+    live_reach_begin(&r);
+    live_reach_taken(&r, 1 * MIP6_SECOND_NS);
+    cr_assert_not(live_reach_is_contended(&r, 2 * MIP6_SECOND_NS), "a restart does that once");
+    live_reach_taken(&r, 5 * MIP6_SECOND_NS);
+    live_reach_returned(&r, 0, 5 * MIP6_SECOND_NS);
+    cr_assert(live_reach_is_contended(&r, 8 * MIP6_SECOND_NS));
+    cr_assert_not(live_reach_is_contended(&r, 19 * MIP6_SECOND_NS / 2));
+    cr_assert_str_eq(steps(&r, 2), ".a");
+    cr_assert(live_reach_is_contended(&r, 11 * MIP6_SECOND_NS), "a proof is missing again");
+    cr_assert_not(live_reach_is_contended(&r, 40 * MIP6_SECOND_NS));
+}
