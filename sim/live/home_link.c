@@ -27,8 +27,6 @@ enum { LOST = 12 };
 /* A reply to an application shows that the path works if it arrives this long after a lost test.
  * An earlier one may have been under way. */
 #define WITNESS_NS (2 * MIP6_SECOND_NS)
-/* The router's lack of a route is a failure after this long. */
-#define REFUSED_NS (5 * MIP6_SECOND_NS / 2)
 /* While there is no service, each router gets this long to pass a test. */
 #define GIVE_UP_NS (3 * MIP6_SECOND_NS / 2)
 /* An idle node on a metered link sends tests for AWAKE_NS, and then rests for REST_NS. */
@@ -57,7 +55,7 @@ typedef struct results {
     bool control_passes;        /* CONTROL has passed since LOOP last did */
     mip6_addr remote;           /* destination of TRACE */
     int64_t had_route_ns;       /* when the router last had a route there; 0: never */
-    int64_t refused_ns;         /* since when it has none to `remote`; 0: it has one */
+    bool refused;               /* it has since replied that it has none */
     live_home_prefix prefix;
     int64_t withdrawn_ns;       /* when the router withdrew the prefix; 0: it has not */
 } results;
@@ -86,7 +84,7 @@ static bool is_missing_for(const test *t, int64_t duration_ns, int64_t now_ns)
     return t->missing > 0 && now_ns - t->missing_ns > duration_ns;
 }
 
-static bool is_lost(const test *t, int64_t now_ns)
+static bool test_failed(const test *t, int64_t now_ns)
 {
     return t->missing >= LOST && is_missing_for(t, FAILED_NS, now_ns);
 }
@@ -106,7 +104,7 @@ static bool lacks_router(const live_home_link *h)
 
 static bool has_lost_route(const results *r)
 {
-    return r->had_route_ns != 0 && r->refused_ns != 0;
+    return r->had_route_ns != 0 && r->refused;
 }
 
 /* The verdict of the tests alone, without regard to the advertised prefix. */
@@ -117,13 +115,13 @@ static live_home_verdict judge_router(const live_home_link *h, int64_t now_ns)
     if (lacks_router(h))
         return (live_home_verdict){.state = "at home, but the link has no default router",
                                    .failed_ns = h->aimed_ns};
-    if (is_lost(decisive, now_ns))
+    if (test_failed(decisive, now_ns))
         return (live_home_verdict){
             .state = is_missing_for(&r->tests[SOLICITATION], WITNESS_NS, now_ns)
                          ? "at home, but the router does not answer"
                          : "at home, but the router does not deliver packets of the home address",
             .failed_ns = decisive->missing_ns};
-    if (has_lost_route(r) && now_ns - r->refused_ns > REFUSED_NS)
+    if (has_lost_route(r) && now_ns - r->had_route_ns > FAILED_NS)
         return (live_home_verdict){.state = "at home, but the router has lost its route out",
                                    .failed_ns = r->had_route_ns};
     return (live_home_verdict){0};
@@ -205,7 +203,7 @@ static const test *awaited_test(const results *r, int64_t now_ns)
 {
     const test *candidates[] = {&r->tests[LOOP], decisive_test(r)};
     for (size_t i = 0; i < G_N_ELEMENTS(candidates); i++)
-        if (candidates[i]->missing > 0 && !is_lost(candidates[i], now_ns))
+        if (candidates[i]->missing > 0 && !test_failed(candidates[i], now_ns))
             return candidates[i];
     return NULL;
 }
@@ -290,14 +288,15 @@ static bool hear_error(live_home_link *h, const uint8_t *packet, uint32_t len)
     const uint8_t type = packet[MIP6_IPV6_HEADER], code = packet[MIP6_IPV6_HEADER + 1];
     const uint8_t *quoted = packet + QUOTE_AT;
     const bool own = is_own_test(h, quoted, len - QUOTE_AT);
+    const bool awaited = own || r->tests[TRACE].missing > 0;
     if (own || r->tests[TRACE].expected)
         note_answer(h, TRACE);
     if (own && type == ICMP6_TIME_EXCEEDED) {
         r->had_route_ns = live_now();
-        r->refused_ns = 0;
-    } else if (type == ICMP6_DST_UNREACH && code == ICMP6_DST_UNREACH_NOROUTE && !r->refused_ns &&
+        r->refused = false;
+    } else if (awaited && type == ICMP6_DST_UNREACH && code == ICMP6_DST_UNREACH_NOROUTE &&
                memcmp(quoted + 24, &r->remote, sizeof r->remote) == 0) {
-        r->refused_ns = live_now();
+        r->refused = true;
     }
     return own;
 }
@@ -333,7 +332,7 @@ static void hear_other_reply(results *r, const uint8_t *packet, int64_t now_ns)
 {
     mip6_addr destination;
     memcpy(&destination, packet + 24, sizeof destination);
-    if (is_lost(&r->tests[LOOP], now_ns) && !r->control_passes &&
+    if (test_failed(&r->tests[LOOP], now_ns) && !r->control_passes &&
         mip6_addr_same_prefix(&destination, &r->control, 64))
         r->tests[LOOP].expected = false;
 }
@@ -351,7 +350,7 @@ static void hear_application(live_home_link *h, const uint8_t *packet, uint32_t 
     if (to_home)
         r->prefix.routed_ns = now_ns;
     /* A router without a default route may still have one to this correspondent. */
-    if (to_home && r->refused_ns)
+    if (to_home && r->refused)
         r->remote = source;
     if (to_home && is_reply(packet, len))
         hear_reply(r, now_ns);
@@ -420,7 +419,7 @@ void live_home_link_aim(live_home_link *h, live_port *port, const mip6_addr *rou
         return;
     const int64_t now_ns = live_now();
     for (test_kind kind = 0; kind < N_TESTS; kind++)
-        if (!is_lost(&h->found.tests[kind], now_ns))
+        if (!test_failed(&h->found.tests[kind], now_ns))
             h->found.tests[kind].missing = 0;
     g_clear_pointer(&h->activity, live_activity_free);
     if (port && h->metered)
