@@ -192,16 +192,17 @@ static void add_line_rows(const agent_view *v, const agent_line *line, analysis_
 static void add_summary_rows(const agent_view *v, GArray *rows)
 {
     g_autofree double *overloaded = g_new(double, v->n), *incomplete = g_new(double, v->n);
-    bool limits = false, absences = false;
+    bool limits = false, measured = false, absences = false;
     for (guint i = 0; i < v->n; i++) {
         const analysis_distribution *d = v->distributions->pdata[i];
         overloaded[i] = d->overloaded;
         incomplete[i] = d->incomplete;
+        measured = measured || !isnan(d->overloaded);
         absences = absences || d->incomplete > 0;
     }
     ANALYSIS_EACH(const agent_line, line, v->lines)
         limits = limits || line->limited;
-    if (limits)
+    if (limits && measured)
         add_time_row(rows, "time any is overloaded", false, overloaded, v->n);
     if (absences)
         add_time_row(rows, "time any is out of service", false, incomplete, v->n);

@@ -9,9 +9,6 @@
 #include "analysis/base/format.h"
 #include "analysis/base/samples.h"
 
-/* Sample times are whole nanoseconds, read as seconds. */
-static const double TIME_ERROR_S = 1e-6;
-
 /* An agent in a window, or in a whole run. Values that are NAN do not count. */
 typedef struct standing {
     guint pool;
@@ -23,8 +20,8 @@ typedef struct standing {
 typedef struct rank_sums {
     double sum[ANALYSIS_N_RANKED], weight[ANALYSIS_N_RANKED];       /* of the current run */
     GArray *means[ANALYSIS_N_RANKED];       /* double, one for each run */
-    GArray *loads;                          /* double, one for each window */
-    double seconds;                         /* of these windows */
+    GArray *loads;                          /* double, one for each sliding window */
+    double seconds;                         /* in which enough agents served to fill the rank */
 } rank_sums;
 
 typedef struct collector {
@@ -33,8 +30,9 @@ typedef struct collector {
     standing *agents;           /* in the order of analysis_agents_sampled */
     rank_sums *ranks;           /* pool by pool */
     guint *first_rank;          /* by pool: index into `ranks` */
-    /* Sums of the lengths of windows: all; with an agent in service; with load. */
-    double seconds, served_s, loaded_s;
+    double seconds;             /* of the runs, after the warm-up */
+    /* Sums of the lengths of windows: with an agent in service; with load. */
+    double served_s, loaded_s;
     bool several_absent;
 } collector;
 
@@ -122,25 +120,45 @@ static int by_pool_highest_first(const void *a, const void *b)
                               : (x->value < y->value) - (x->value > y->value);
 }
 
-/* Rank the agents of each pool by one of their values, and add it to the sums of the ranks. */
-static void add_ranked(collector *c, analysis_ranked q, double weight)
+/* Rank the agents of each pool by one of their values. Returns for each rank the value of the agent
+ * that fills it, or NAN; g_free. */
+static double *ranked_values(const collector *c, analysis_ranked q)
 {
     g_autofree entry *all = g_new(entry, c->n + 1);
+    double *values = g_new(double, c->n + 1);
     guint n = 0, place = 0;
-    for (guint i = 0; i < c->n; i++)
+    for (guint i = 0; i < c->n; i++) {
+        values[i] = NAN;
         if (!isnan(c->agents[i].values[q]))
             all[n++] = (entry){.pool = c->agents[i].pool, .value = c->agents[i].values[q]};
+    }
     qsort(all, n, sizeof *all, by_pool_highest_first);
     for (guint i = 0; i < n; i++) {
         place = i > 0 && all[i].pool == all[i - 1].pool ? place + 1 : 0;
-        rank_sums *rank = &c->ranks[c->first_rank[all[i].pool] + place];
-        rank->sum[q] += weight * all[i].value;
-        rank->weight[q] += weight;
-        if (q == ANALYSIS_RANKED_LOAD) {
-            g_array_append_val(rank->loads, all[i].value);
-            rank->seconds += weight;
-        }
+        values[c->first_rank[all[i].pool] + place] = all[i].value;
     }
+    return values;
+}
+
+/* Add one value of the agents to the sums of their ranks. */
+static void add_ranked(collector *c, analysis_ranked q, double weight)
+{
+    g_autofree double *values = ranked_values(c, q);
+    for (guint i = 0; i < c->n; i++) {
+        if (isnan(values[i]))
+            continue;
+        c->ranks[i].sum[q] += weight * values[i];
+        c->ranks[i].weight[q] += weight;
+    }
+}
+
+/* Keep the loads of the agents for the percentiles of their ranks. */
+static void add_spread(collector *c)
+{
+    g_autofree double *loads = ranked_values(c, ANALYSIS_RANKED_LOAD);
+    for (guint i = 0; i < c->n; i++)
+        if (!isnan(loads[i]))
+            g_array_append_val(c->ranks[i].loads, loads[i]);
 }
 
 /* agents: highest load first, with their capacities as weights. */
@@ -171,21 +189,17 @@ static void add_balance(collector *c, double seconds)
     g_autofree entry *all = g_new(entry, c->n + 1);
     guint n = 0;
     double capacity = 0, load = 0, sum = 0;
-    bool overloaded = false;
     for (const standing *a = c->agents; a < c->agents + c->n; a++) {
         double bps = ((const analysis_pool *)d->pools->pdata[a->pool])->capacity_bps;
         double own = a->values[ANALYSIS_RANKED_LOAD];
         if (isnan(own))
             continue;
         entry e = {.value = d->limited ? own : a->offered_bps, .weight = d->limited ? bps : 1};
-        overloaded = overloaded || (bps > 0 && own > 1);
         capacity += e.weight;
         load += e.weight * e.value;
         sum += e.value;
         all[n++] = e;
     }
-    d->overloaded += overloaded ? seconds : 0;
-    d->incomplete += n < c->n ? seconds : 0;
     if (n == 0)
         return;
     c->served_s += seconds;
@@ -201,7 +215,6 @@ static void add_balance(collector *c, double seconds)
 /* c->agents has the values of the window. */
 static void add_window(collector *c, double seconds)
 {
-    c->seconds += seconds;
     c->d->window_s = fmax(c->d->window_s, seconds);
     add_ranked(c, ANALYSIS_RANKED_LOAD, seconds);
     add_ranked(c, ANALYSIS_RANKED_NODES, seconds);
@@ -216,19 +229,15 @@ static const analysis_load_sample *sample_at(const analysis_agent_samples *a, gu
 }
 
 /* Measure an agent between two of its samples. */
-static void measure_agent(collector *c, standing *s, const analysis_agent_samples *a, guint first,
-                          guint last)
+static void measure_agent(standing *s, const analysis_agent_samples *a, guint first, guint last)
 {
     double *load = &s->values[ANALYSIS_RANKED_LOAD], *nodes = &s->values[ANALYSIS_RANKED_NODES];
     *load = *nodes = NAN;
     if (last >= a->samples->len)
         return;
     double from_s = sample_at(a, first)->t_s, to_s = sample_at(a, last)->t_s;
-    if (!analysis_agent_serves(a, from_s, to_s)) {
-        c->several_absent |= c->d->absent && strcmp(c->d->absent, a->name) != 0;
-        c->d->absent = g_intern_string(a->name);
+    if (!analysis_agent_serves(a, from_s, to_s))
         return;
-    }
     *load = *nodes = s->offered_bps = 0;
     for (guint i = first + 1; i <= last; i++) {
         const analysis_load_sample *sample = sample_at(a, i);
@@ -242,25 +251,65 @@ static void measure_agent(collector *c, standing *s, const analysis_agent_sample
     s->offered_bps /= to_s - from_s;
 }
 
-/* A window is the fewest samples that span 10 s. A shorter one at the end counts if it has half of
- * that length. False if there is no window. */
+static void measure_agents(collector *c, const GPtrArray *agents, guint first, guint last)
+{
+    for (guint i = 0; i < c->n; i++)
+        measure_agent(&c->agents[i], agents->pdata[i], first, last);
+}
+
+/* False if there is no window. */
 static bool add_windows(collector *c, const GPtrArray *agents, double warm_up_s)
 {
     const analysis_agent_samples *clock = agents->pdata[0];
-    guint first = 0, windows = 0, n = clock->samples->len;
-    while (first < n && sample_at(clock, first)->t_s < warm_up_s - TIME_ERROR_S)
-        first++;
-    for (guint last = first + 1; last < n; last++) {
-        double seconds = sample_at(clock, last)->t_s - sample_at(clock, first)->t_s;
-        if (seconds + TIME_ERROR_S < (last + 1 < n ? ANALYSIS_WINDOW_S : ANALYSIS_WINDOW_S / 2.0))
-            continue;
-        for (guint i = 0; i < c->n; i++)
-            measure_agent(c, &c->agents[i], agents->pdata[i], first, last);
-        add_window(c, seconds);
-        first = last;
-        windows++;
+    g_autoptr(GArray) windows = analysis_windows(clock, warm_up_s);
+    ANALYSIS_EACH_IN(const analysis_window, w, windows) {
+        measure_agents(c, agents, w->first, w->last);
+        add_window(c, sample_at(clock, w->last)->t_s - sample_at(clock, w->first)->t_s);
     }
-    return windows > 0;
+    if (windows->len == 0)
+        return false;
+    const analysis_window *w = &g_array_index(windows, analysis_window, 0);
+    for (guint slid = 0; w->last + slid < clock->samples->len; slid++) {
+        measure_agents(c, agents, w->first + slid, w->last + slid);
+        add_spread(c);
+    }
+    return true;
+}
+
+/* The first time after t_s at which an agent enters or leaves service; at most end_s. */
+static double next_change_s(const GPtrArray *agents, double t_s, double end_s)
+{
+    ANALYSIS_EACH(const analysis_agent_samples, a, agents)
+        ANALYSIS_EACH_IN(const analysis_absence, away, a->absences) {
+            const double change_s = away->from_s > t_s ? away->from_s : away->to_s;
+            end_s = change_s > t_s ? fmin(end_s, change_s) : end_s;
+        }
+    return end_s;
+}
+
+/* Add the time in service of each rank. It follows from the absences themselves: counting windows
+ * would round a short failure up to 10 s or 20 s. */
+static void add_service(collector *c, const GPtrArray *agents, double from_s, double end_s)
+{
+    while (from_s < end_s) {
+        const double to_s = next_change_s(agents, from_s, end_s);
+        g_autofree guint *serving = g_new0(guint, c->d->pools->len + 1);
+        bool complete = true;
+        for (guint i = 0; i < c->n; i++) {
+            const analysis_agent_samples *a = agents->pdata[i];
+            const guint pool = c->agents[i].pool;
+            if (analysis_agent_serves(a, from_s, to_s)) {
+                c->ranks[c->first_rank[pool] + serving[pool]++].seconds += to_s - from_s;
+                continue;
+            }
+            complete = false;
+            c->several_absent |= c->d->absent && strcmp(c->d->absent, a->name) != 0;
+            c->d->absent = g_intern_string(a->name);
+        }
+        c->d->incomplete += complete ? 0 : to_s - from_s;
+        c->seconds += to_s - from_s;
+        from_s = to_s;
+    }
 }
 
 static double agent_value(analysis_results *r, const analysis_runs *run, const char *agent,
@@ -295,10 +344,13 @@ static void collect_run(collector *c, analysis_results *r, int64_t run_id, const
     double warm_up_s = analysis_warm_up_s(r, run_id);
     double end_s = analysis_number(r, "SELECT simulated_ns / 1e9 FROM run WHERE run_id = %"
                                       G_GINT64_FORMAT, run_id);
+    add_service(c, agents, warm_up_s, end_s);
     bool sampled = add_windows(c, agents, warm_up_s);
     read_whole_run(c, r, run_id, agents);
-    if (!sampled && end_s > warm_up_s)
+    if (!sampled && end_s > warm_up_s) {
         add_window(c, end_s - warm_up_s);
+        add_spread(c);
+    }
     add_ranked(c, ANALYSIS_RANKED_QUEUE, 1);
     add_ranked(c, ANALYSIS_RANKED_LOST, 1);
     for (rank_sums *rank = c->ranks; rank < c->ranks + c->n; rank++)
@@ -354,7 +406,6 @@ static void collector_finish(collector *c)
         for (guint k = 0; k < pool->size; k++)
             pool->ranks[k] = finish_rank(sums++, c->seconds);
     }
-    d->overloaded = mean_over(d->overloaded, c->seconds);
     d->incomplete = mean_over(d->incomplete, c->seconds);
     d->absent = c->several_absent ? NULL : d->absent;
     d->even = mean_over(d->even, c->served_s);
@@ -382,6 +433,8 @@ analysis_distribution *analysis_distribution_of(analysis_results *r, const analy
             collect_run(&c, r, *run_id, agents);
     }
     collector_finish(&c);
+    const analysis_sample overloaded = analysis_metric(r, runs, "overloaded_share");
+    c.d->overloaded = overloaded.n == runs->run_ids->len ? overloaded.mean : NAN;
     return c.d;
 }
 

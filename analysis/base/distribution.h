@@ -9,9 +9,10 @@
 
 #pragma once
 
+#include "analysis/base/overload.h"
 #include "analysis/base/results.h"
 
-enum { ANALYSIS_WINDOW_S = 10, ANALYSIS_LORENZ_STEPS = 120 };
+enum { ANALYSIS_LORENZ_STEPS = 120 };
 
 /* Each is ranked by itself: load and nodes in each window, the others in each run. */
 typedef enum analysis_ranked {
@@ -23,7 +24,9 @@ typedef enum analysis_ranked {
  * if that is unlimited. */
 typedef struct analysis_rank {
     analysis_sample values[ANALYSIS_N_RANKED];      /* one value for each run */
-    double low, high;           /* 5th and 95th percentile of the load over all windows, or NAN */
+    /* The 5th and 95th percentile of the load, or NAN. They are taken over windows that begin at
+     * every sample, so that a peak which straddles two windows is not missed. */
+    double low, high;
     double in_service;          /* share of the time in which enough agents served to fill it */
 } analysis_rank;
 
@@ -40,9 +43,8 @@ typedef struct analysis_distribution {
     GPtrArray *pools;           /* analysis_pool, by site, then largest capacity first */
     bool limited;               /* all agents have a capacity */
     double window_s;            /* longer than 10 s if samples are sparse; 0: nothing to measure */
-    /* Shares of the time in which some agent was offered more than its capacity, and in which some
-     * agent was out of service. */
-    double overloaded, incomplete;
+    double overloaded;          /* mean of the metric overloaded_share; NAN if a run lacks it */
+    double incomplete;          /* share of the time in which some agent was out of service */
     const char *absent;         /* name of the agent that was out of service, if only one was */
     /* The rest are means over windows, NAN if there are none. Unless `limited`, loads are in bit/s,
      * and all agents have the same weight. */

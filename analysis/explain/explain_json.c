@@ -140,7 +140,7 @@ void analysis_agent_story_json(const analysis_agent_story *story, GString *out)
     analysis_json_text(out, "agent", story->self->name);
     analysis_json_number(out, "from_s", story->from_s);
     analysis_json_number(out, "to_s", story->to_s);
-    analysis_json_bool(out, "overloaded", analysis_is_overloaded(story->self));
+    analysis_json_bool(out, "overloaded", analysis_is_overloaded(story));
     if (story->failure) {
         analysis_json_text(out, "failure", story->failure->kind);
         analysis_json_number(out, "failed_s", story->failure->began_s);

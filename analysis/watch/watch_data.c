@@ -53,6 +53,8 @@ static const struct {
     {"events", "SELECT t_ns / 1000000 AS t, kind, mn_id AS node, from_node_id AS 'from',"
                " to_node_id AS 'to', detail FROM event WHERE run_id = ?1 AND kind NOT IN"
                " ('registered', 'switch-answered', 'mn-left') ORDER BY t_ns"},
+    {"overloads", "SELECT node_id AS agent, began_ns / 1000000 AS began, ended_ns / 1000000 AS"
+                  " ended, round(peak_load, 3) AS peak FROM overload WHERE run_id = ?1"},
     {"failures", "SELECT node_id AS agent, kind, began_ns / 1000000 AS began,"
                  " ended_ns / 1000000 AS ended FROM failure WHERE run_id = ?1 ORDER BY began_ns"},
 };

@@ -151,19 +151,13 @@ function heaviest(run, agent, t) {
     return nodes.sort((a, b) => b[0] - a[0]);
 }
 
-/* When the agent began to have more than it can forward, its worst time first. */
-function overloads(run, agent) {
-    const found = [];
-    agent.load.forEach((load, i) => {
-        const share = load / run.fullLoad(agent), last = found[found.length - 1];
-        if (share <= 1)
-            return;
-        if (last && last.i === i - 1)
-            Object.assign(last, {i, most: Math.max(last.most, share)});
-        else
-            found.push({i, t: agent.t[i], most: share});
-    });
-    return found.sort((a, b) => b.most - a.most).slice(0, 4);
+/* The longest periods of overload that the run measured at the agent, by time: "70.0 s to 79.0 s: up to 150 %". */
+function overloads(data, run, agent) {
+    const o = run.overloads, most = 4, all = [...o.agent.keys()].filter(i => o.agent[i] === agent.id);
+    const longest = all.sort((a, b) => (o.ended[b] - o.began[b]) - (o.ended[a] - o.began[a])).slice(0, most);
+    const items = longest.sort((a, b) => o.began[a] - o.began[b]).map(i =>
+        [atTime(data, o.began[i]), ' to ', atTime(data, o.ended[i]), `: up to ${Math.round(o.peak[i] * 100)} %`]);
+    return all.length > most ? [...items, `and ${plural(all.length - most, 'shorter period')}`] : items;
 }
 
 function agentStory(data, run, name, t) {
@@ -180,8 +174,7 @@ function agentStory(data, run, name, t) {
         ...listUnder('Failures', failures),
         ...listUnder('Its heaviest nodes now',
                      nodes.slice(0, 6).map(([bps, node]) => [chooser('node', node), ' ' + rate(bps)])),
-        ...listUnder('Overload periods',
-                     overloads(run, agent).map(o => [atTime(data, o.t), `: up to ${Math.round(o.most * 100)} %`])),
+        ...listUnder('Overload periods (load over the preceding 10 s)', overloads(data, run, agent)),
     ];
 }
 
@@ -223,7 +216,8 @@ function highlights(data, run, ofClass) {
     for (let i = first; i < times.length; i++)
         most = run.highest[i] > run.highest[most] ? i : most;
     if (most < times.length)
-        items.push([atTime(data, times[most]), ` highest load of an agent: ${Math.round(run.highest[most] * 100)} %`]);
+        items.push([atTime(data, times[most]),
+                    ` highest load of an agent in one sample: ${Math.round(run.highest[most] * 100)} %`]);
     const lost = new Map();
     run.losses.t.forEach((t, i) =>
         t >= run.warm_up && lost.set(t, (lost.get(t) ?? 0) + run.losses.packets[i]));

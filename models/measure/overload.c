@@ -35,7 +35,7 @@ static void overloads_free(void *self)
 
 static void close_period(const model_measure *m, sim_row_overload *period)
 {
-    if (period->peak_load > 0 && m->setup.events)
+    if (period->peak_load > 0)
         sim_put(m->setup.sink, overload, period);
     period->peak_load = 0;
 }

@@ -208,7 +208,7 @@ Test(analysis_explain, an_agent_beside_the_others)
     cr_assert_eq(story->self->capacity_bps, 1e6);
     cr_assert(story->self->lost == 2 && story->self->overflowed == 2);
     cr_assert_float_eq(story->self->load, 0.1, 1e-9);
-    cr_assert(!analysis_is_overloaded(story->self), "a queue may be full for a moment");
+    cr_assert(!analysis_is_overloaded(story), "a queue may be full for a moment");
     const analysis_heavy_node *n = g_ptr_array_index(story->nodes, 0);
     cr_assert(n->since_s == 10 && n->left_s == 50);
     cr_assert_str_eq(n->next, "ha1");
@@ -218,7 +218,7 @@ Test(analysis_explain, an_agent_beside_the_others)
      * overload. */
     g_autoptr(analysis_agent_story) worst = analysis_explain_agent(results, 1, "ha0", NAN, &error);
     cr_assert_eq(worst->from_s, 50);
-    cr_assert(worst->self->lost == 56 && !analysis_is_overloaded(worst->self));
+    cr_assert(worst->self->lost == 56 && !analysis_is_overloaded(worst));
     cr_assert_str_eq(worst->other_cause, "no-binding");
     cr_assert_null(analysis_explain_agent(results, 1, "ha0", 60, &error));
     cr_assert_str_eq(error->message, "the run ends at 60 s");
