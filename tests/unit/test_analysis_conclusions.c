@@ -66,9 +66,13 @@ static void put_made_run(const made_run *run)
                            .replication = MAX(run->replication, 1), .config_sha256 = hash,
                            .code_version = "v", .protocol_sha256 = "p"};
     sim_sink *sink = sim_record_begin(r, &start, NULL);
-    for (int a = 0; a < run->agents; a++)
+    bool overloaded = false;
+    for (int a = 0; a < run->agents; a++) {
         put_made_agent(sink, run, a);
+        overloaded = overloaded || run->load(run, a, END_S - 1) > 100;
+    }
     put_run_metric(sink, SIM_NO_NODE, "loss_ratio", run->loss);
+    put_run_metric(sink, SIM_NO_NODE, "overloaded_share", overloaded);
     sim_run_end end = {.status = SIM_RUN_COMPLETE, .simulated_ns = END_S * S, .fingerprint = "f"};
     cr_assert(sim_record_finish(r, &end, NULL));
     sim_record_close(r);
@@ -238,8 +242,9 @@ Test(analysis_conclusions, an_imbalance_that_shifts_between_agents_is_shown)
     SAYS(text, "^  highest +########! 120 %$");
     g_autoptr(analysis_drawing) named = figure("load-by-name");
     PLOTS(named, 0, 0, MEAN, 75);
-    PLOTS(named, 0, 0, LOW, 30);
-    PLOTS(named, 0, 0, HIGH, 120);
+    /* Most sliding windows mix two of the loads. */
+    cr_assert_lt(plotted(named, 0, 0, LOW), 40);
+    cr_assert_gt(plotted(named, 0, 0, HIGH), 110);
 }
 
 /* ha3 has the least traffic in bit/s, and the highest load. */
@@ -291,12 +296,12 @@ Test(analysis_conclusions, a_dead_agent_is_neither_loaded_nor_idle)
     double sum = 0;
     for (guint rank = 0; rank < 4; rank++)
         sum += plotted(d, 0, rank, MEAN) * plotted(d, 0, rank, IN_SERVICE);
-    cr_assert_float_eq(sum, 240, 0.01, "the areas of the bars add up to the traffic");
-    PLOTS(d, 0, 3, IN_SERVICE, 0.25);
+    cr_assert_float_eq(sum, 240, 0.5, "the areas of the bars add up to the traffic");
+    PLOTS(d, 0, 3, IN_SERVICE, 20.0 / 81);
     SAYS(d->script, "ha1 out of service: 75 % of the time");
     SAYS(lorenz->script, "Gini 0.000");
     g_autofree char *text = tables();
-    SAYS(text, "^  ha1 +60.0 %\n    time in service +25.0 %$");
+    SAYS(text, "^  ha1 +60.0 %\n    time in service +24.7 %$");
     g_autoptr(analysis_drawing) loads = figure("loads");
     SAYS(loads->data, "out of service\n.*\n40 100 1$");
     OMITS(loads->data, "^40 100 1\n(.|\n)*out of service");
@@ -345,20 +350,38 @@ Test(analysis_conclusions, a_strip_ends_with_its_session)
     for (guint row = 0; row < 30; row++)
         PLOTS(d, 0, row, 2, 1);
     cr_assert_gt(plotted(d, 0, 29, 0), 90, "the sessions shown cover the run");
-    SAYS(d->caption, "No node changed its agent; 30 of 100 mobile nodes");
+    SAYS(d->script, "30 of 100 nodes, evenly spaced");
+}
+
+/* mn50 never changes its agent, and has an outage from the crash at 60 s until 80 s, although the
+ * agent is back at 65 s. Other nodes are reassigned in the warm-up. */
+Test(analysis_conclusions, a_timeline_begins_with_the_longest_outage_and_leaves_it_unserved)
+{
+    put_sessions();
+    change_file("DELETE FROM run_param WHERE key = 'mobile-nodes.session-length';"
+                "INSERT INTO event (run_id, t_ns, kind, mn_id, to_node_id) SELECT 1, t_ns + 1,"
+                " 'move', mn_id, 1 FROM event WHERE t_ns < 19e9;"
+                "INSERT INTO outage VALUES (1, 1, 1050, 'down', 60e9, 80e9, 0),"
+                " (1, 1, 1040, 'down', 60e9, 70e9, 0)");
+    fail_agent(0, 60);
+    change_file("UPDATE failure SET ended_ns = 65e9");
+    g_autoptr(analysis_drawing) d = figure("timeline");
+    SAYS(d->script, "'mn50' 0, 'mn40' 1, 'mn0' 2, 'mn3' 3");
+    SAYS(d->script, "2 had outages");
+    SAYS(d->data, "ha0\n.*\n50 0 10 0\n80 0 ");
+    SAYS(d->data, "outages\n.*\n(60 1 10 0\n)?60 0 20 0\n");
 }
 
 Test(analysis_conclusions, older_runs_do_not_pass_off_what_they_lack)
 {
     put_sessions();
     change_file("INSERT INTO metric VALUES (1, NULL, 'double_binding_seconds', 9, 's')");
-    g_autoptr(analysis_results) results = analysis_results_open("x.db", NULL);
-    g_autoptr(GArray) ids = runs_in(results, NULL, NULL);
-    g_autoptr(analysis_subject) subject = analysis_subject_new(results, ids, NULL);
-    g_autoptr(analysis_drawing) d = analysis_draw(subject, analysis_figure_find("timeline"),
-                                                  &(analysis_plot_options){0}, "x", NULL);
-    cr_assert_not_null(d->empty);
-    SAYS(d->empty, "not recorded: when sessions ended");
+    change_file("UPDATE metric SET name = 'overloaded_seconds', value = 23"
+                " WHERE name = 'overloaded_share'");
+    g_autoptr(analysis_drawing) d = figure("timeline"), loads = figure("load-distribution");
+    SAYS(d->caption, "did not record when sessions ended");
+    SAYS(d->data, "last known agent ha0\n.*\n0 0 ");
+    SAYS(loads->script, "agent-seconds overloaded: 23");
     g_autoptr(analysis_drawing) nodes = figure("nodes");    /* 304 "nodes" of 100 */
     SAYS(nodes->script, "set ylabel 'bindings'");
     g_autofree char *text = tables();

@@ -1,0 +1,159 @@
+/* See node_service.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/figures/node_service.h"
+
+#include <string.h>
+
+/* What the tables tell about a node at one moment. Simultaneous marks apply in this order. The
+ * numbers appear in the query below. */
+typedef enum mark {
+    MARK_UNBOUND = 0,           /* its agent has lost its binding */
+    MARK_BOUND = 1,             /* it has registered with an agent */
+    MARK_AGENT_DOWN = 2,        /* some agent has crashed, hangs or is isolated */
+    MARK_AGENT_DRAINS = 3,      /* some agent has begun a graceful shutdown */
+    MARK_AGENT_BACK = 4,
+    MARK_EXPIRED = 5,           /* its binding has expired */
+    MARK_OUTAGE = 6,            /* an outage has begun, in one direction */
+    MARK_RECOVERED = 7,         /* that outage has ended */
+    MARK_RELEASED = 8,          /* an agent has handed it over, but it may not know yet */
+    MARK_GONE = 9               /* it has left the simulation */
+} mark;
+
+/* SQL: the marks as node, time, mark and agent. Arguments: the quoted names of the nodes, then
+ * FROM_HISTORY or FROM_EVENTS, then PATH_ENDS if the file has that table. */
+#define MARKS \
+    "WITH mine AS (SELECT run_id, node_id AS mn_id, name FROM node WHERE run_id = ?1" \
+    "  AND name IN (%s))," \
+    " marks(mn_id, ns, mark, agent) AS (%s" \
+    "  UNION ALL SELECT mn_id, began_ns, iif(kind = 'leave', 3, 2), node_id" \
+    "   FROM failure JOIN mine USING (run_id)" \
+    "  UNION ALL SELECT mn_id, ended_ns, 4, node_id FROM failure JOIN mine USING (run_id)" \
+    "  UNION ALL SELECT mn_id, t_ns, 9, NULL FROM event WHERE " OF_MINE " AND kind = 'mn-left'%s)" \
+    " SELECT m.name, ns / 1e9, mark, (SELECT name FROM node WHERE run_id = ?1" \
+    "  AND node_id = agent) FROM marks JOIN mine m USING (mn_id) WHERE ns IS NOT NULL" \
+    " ORDER BY ns, mark"
+#define OF_MINE "run_id = ?1 AND mn_id IN (SELECT mn_id FROM mine)"
+/* A service without duration is left out, since its end would be sorted before its beginning. */
+#define SERVICES " FROM node_service WHERE " OF_MINE " AND ended_ns IS NOT began_ns"
+#define FROM_HISTORY \
+    "SELECT mn_id, began_ns, 1, node_id" SERVICES \
+    " UNION ALL SELECT mn_id, ended_ns, 0, NULL" SERVICES
+#define FROM_EVENTS \
+    "SELECT mn_id, t_ns, iif(kind = 'mn-expired', 5, 1), to_node_id FROM event WHERE " OF_MINE \
+    "  AND kind IN ('registered', 'move', 'rehomed', 'mn-expired')" \
+    " UNION ALL SELECT mn_id, t_ns, 8, from_node_id FROM event WHERE " OF_MINE \
+    "  AND kind = 'switch-answered'" \
+    " UNION ALL SELECT mn_id, began_ns, 6, NULL FROM outage WHERE " OF_MINE \
+    " UNION ALL SELECT mn_id, ended_ns, 7, NULL FROM outage WHERE " OF_MINE " AND NOT censored"
+#define PATH_ENDS \
+    " UNION ALL SELECT mn_id, max(ended_ns), 9, NULL FROM node_path WHERE " OF_MINE " GROUP BY 1"
+
+/* A shorter doubt is the time until a node hears of its new agent, and is not worth a line. */
+static const double ROUND_TRIP_S = 0.1;
+
+typedef enum service_state { NOT_SERVED, SERVED, PERHAPS_SERVED, LEFT } service_state;
+
+/* A node while its marks are read. */
+typedef struct followed_node {
+    GArray *stays;
+    service_state state;
+    const char *agent;          /* its last known agent, or NULL */
+    double since_s;             /* when `state` began */
+    bool released;              /* that agent has handed it over */
+    int outages;                /* those in progress, which rule out PERHAPS_SERVED */
+} followed_node;
+
+bool analysis_has_history(analysis_results *r, int64_t run_id)
+{
+    return analysis_any(r, "SELECT 1 FROM node_service WHERE run_id = %" G_GINT64_FORMAT, run_id);
+}
+
+bool analysis_lacks_session_ends(analysis_results *r, int64_t run_id)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
+        "SELECT 1 FROM run_param p JOIN metric m USING (run_id) WHERE run_id = ?1"
+        " AND key = 'mobile-nodes.session-length' AND quantity(p.value) > 0"
+        " AND name = 'registered_at_end' AND m.value < (SELECT iif(max(kind = 'mn-left'), 0,"
+        " sum(kind = 'registered')) FROM event WHERE run_id = ?1)");
+    return !analysis_has_history(r, run_id) && analysis_row(r, s);
+}
+
+char *analysis_quoted_names(const GPtrArray *names)
+{
+    GString *out = g_string_new(NULL);
+    for (guint i = 0; i < names->len; i++) {
+        char *name = sqlite3_mprintf("%s%Q", i ? ", " : "", (const char *)names->pdata[i]);
+        g_string_append(out, name);
+        sqlite3_free(name);
+    }
+    return g_string_free(out, FALSE);
+}
+
+static void enter_state(followed_node *n, double t_s, service_state state)
+{
+    const analysis_stay stay = {n->since_s, t_s, n->agent, n->state == SERVED};
+    const bool drawn = n->state == SERVED || (n->state == PERHAPS_SERVED && n->outages == 0 &&
+                                              t_s - n->since_s > ROUND_TRIP_S);
+    if (drawn && n->agent && t_s > n->since_s)
+        g_array_append_val(n->stays, stay);
+    n->state = state;
+    n->since_s = t_s;
+}
+
+/* With a history, a node that no MARK_UNBOUND has reached still has its binding. Events do not tell
+ * when a node registers again with the same agent, so only the end of an outage proves that. */
+static void apply_mark(followed_node *n, double t_s, mark what, const char *agent, bool history)
+{
+    const bool own = agent && agent == n->agent;
+    const bool doubtful = what == MARK_EXPIRED ||
+                          (own && (what == MARK_AGENT_DRAINS || what == MARK_RELEASED));
+    if (what == MARK_BOUND || what == MARK_UNBOUND) {
+        enter_state(n, t_s, what == MARK_BOUND ? SERVED : NOT_SERVED);
+        n->agent = agent;
+    } else if (what == MARK_GONE) {
+        enter_state(n, t_s, LEFT);
+    } else if (what == MARK_AGENT_DOWN && own) {
+        enter_state(n, t_s, NOT_SERVED);
+    } else if (what == MARK_AGENT_BACK && own) {
+        enter_state(n, t_s, history ? SERVED : PERHAPS_SERVED);
+    } else if ((doubtful && !history && n->state == SERVED) ||
+               (what == MARK_OUTAGE && n->state == PERHAPS_SERVED)) {
+        enter_state(n, t_s, PERHAPS_SERVED);
+    } else if (what == MARK_RECOVERED && n->state == PERHAPS_SERVED && !n->released) {
+        enter_state(n, t_s, SERVED);
+    }
+    n->released = what != MARK_BOUND && (n->released || (own && what == MARK_RELEASED));
+    n->outages += (what == MARK_OUTAGE) - (what == MARK_RECOVERED);
+}
+
+GPtrArray *analysis_stays(analysis_results *r, int64_t run_id, const GPtrArray *nodes)
+{
+    const bool history = analysis_has_history(r, run_id);
+    const bool open_ended = analysis_lacks_session_ends(r, run_id);
+    const double end_s = analysis_number(r, "SELECT simulated_ns / 1e9 FROM run WHERE run_id = %"
+                                            G_GINT64_FORMAT, run_id);
+    GPtrArray *all = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
+    g_autofree followed_node *followed = g_new0(followed_node, nodes->len + 1);
+    g_autoptr(GHashTable) by_name = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < nodes->len; i++) {
+        followed[i].stays = g_array_new(FALSE, FALSE, sizeof(analysis_stay));
+        g_ptr_array_add(all, followed[i].stays);
+        g_hash_table_insert(by_name, nodes->pdata[i], &followed[i]);
+    }
+    g_autofree char *names = analysis_quoted_names(nodes);
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, MARKS, names,
+                                               history ? FROM_HISTORY : FROM_EVENTS,
+                                               analysis_has_table(r, "node_path") ? PATH_ENDS : "");
+    while (analysis_row(r, s)) {
+        followed_node *n = g_hash_table_lookup(by_name, sqlite3_column_text(s, 0));
+        if (n && n->state != LEFT)
+            apply_mark(n, MIN(sqlite3_column_double(s, 1), end_s), (mark)sqlite3_column_int(s, 2),
+                       analysis_column(s, 3), history);
+    }
+    for (followed_node *n = followed; n < followed + nodes->len; n++) {
+        if (open_ended && n->state == SERVED)
+            n->state = PERHAPS_SERVED;
+        enter_state(n, end_s, LEFT);
+    }
+    return all;
+}

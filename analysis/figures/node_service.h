@@ -1,0 +1,26 @@
+/* Which agent served a mobile node, and when. The figure `timeline` draws this.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/base/results.h"
+
+typedef struct analysis_stay {
+    double from_s, to_s;
+    const char *agent;          /* interned */
+    /* False: this was the node's last known agent, but the run does not tell whether it served the
+     * node. That happens only without [record] node-history. */
+    bool known;
+} analysis_stay;
+
+/* Has the run recorded each node's service ([record] node-history)? Otherwise only events tell. */
+bool analysis_has_history(analysis_results *results, int64_t run_id);
+/* Earlier releases recorded the end of a session only with [record] node-history. */
+bool analysis_lacks_session_ends(analysis_results *results, int64_t run_id);
+
+/* For each of the named mobile nodes, a GArray of its analysis_stays by time. An agent serves no
+ * node while it has crashed, hangs or is isolated. The arrays are freed with the result. */
+GPtrArray *analysis_stays(analysis_results *results, int64_t run_id, const GPtrArray *nodes);
+
+/* Names as a list for SQL's IN (). Free with g_free. */
+char *analysis_quoted_names(const GPtrArray *names);
