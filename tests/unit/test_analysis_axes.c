@@ -1,0 +1,34 @@
+/* The axes of figures. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <criterion/criterion.h>
+#include <math.h>
+
+#include "analysis/figures/plot_draw.h"
+
+/* The number of labelled tics within the range of a logarithmic axis. */
+static int count_log_labels(double low, double high)
+{
+    analysis_plot p = {.script = g_string_new(NULL)};
+    analysis_plot_log(&p, 'x', low, high);
+    g_autofree char *script = g_string_free(p.script, FALSE);
+    g_autoptr(GRegex) tic = g_regex_new("[( ]'[^',]+' ([-+.e0-9]+)", 0, 0, NULL);
+    g_autoptr(GMatchInfo) match = NULL;
+    int labels = 0;
+    for (g_regex_match(tic, script, 0, &match); g_match_info_matches(match);
+         g_match_info_next(match, NULL)) {
+        g_autofree char *at = g_match_info_fetch(match, 1);
+        labels += g_ascii_strtod(at, NULL) >= low && g_ascii_strtod(at, NULL) <= high;
+    }
+    return labels;
+}
+
+Test(analysis_axes, a_logarithmic_axis_has_three_to_twelve_labels)
+{
+    g_autoptr(GRand) random = g_rand_new_with_seed(1);
+    for (int i = 0; i < 2000; i++) {
+        const double low = pow(10, g_rand_double_range(random, -7, 5));
+        const double high = low * pow(10, g_rand_double_range(random, 0.02, i % 2 ? 3 : 12));
+        const int labels = count_log_labels(low, high);
+        cr_assert(labels >= 3 && labels <= 12, "%d labels from %g to %g", labels, low, high);
+    }
+}
