@@ -16,6 +16,12 @@ typedef bool (*sim_finished_choose)(void *user, const char *identity, int64_t *t
 bool sim_finished_merge(sim_record *record, const char *path, GHashTable *runs,
                         sim_finished_choose choose, void *user, GError **error);
 
+/* Stands for the run_id of a finished run that a killed batch has not merged yet. */
+enum { SIM_RUN_UNMERGED = -1 };
+/* found: run_ids (int64_t) of the tasks (sim_task), from sim_batch_find. Change those that are 0 to
+ * SIM_RUN_UNMERGED if the run waits beside the results file, where the next batch will take it. */
+void sim_finished_find(const char *results, const GArray *tasks, GArray *found);
+
 /* Path of a run's own results file, for use on a shared file system until the run ends; g_free. */
 char *sim_finished_own_path(const char *results);
 /* Remove what killed processes of this machine have left beside the results file: locks, and files

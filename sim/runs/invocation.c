@@ -212,9 +212,9 @@ const char *sim_invocation_how_to_continue(void)
                                       : "; run the same command again to continue";
 }
 
-void sim_invocation_tell_stored(analysis_results *results)
+void sim_invocation_tell_stored(analysis_results *results, const char *ids)
 {
-    g_autoptr(GPtrArray) notes = analysis_program_notes(results, ANALYSIS_ALL_RUNS);
+    g_autoptr(GPtrArray) notes = analysis_program_notes(results, ids);
     ANALYSIS_EACH(const char, text, notes) {
         g_autofree char *line = g_strdup_printf("%s: %s", results->path, text);
         gpointer note = (gpointer)g_intern_string(line);

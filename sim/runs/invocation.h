@@ -6,7 +6,7 @@
  * with --reuse.
  *
  * A command can reach runs that it has not made in two ways, and both print a note: a batch finds
- * them in a series that it continues, or sim_results_open opens a file that holds them.
+ * them in a series that it continues, or it reads them from a file (sim_results_tell_used).
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -59,7 +59,7 @@ void sim_invocation_tell_kept(bool more);
 /* The end of the message about an interruption, such as "; run the same command again ...". */
 const char *sim_invocation_how_to_continue(void);
 
-/* ---- for sim_results_open ------------------------------------------------------------------- */
+/* ---- for sim_results_tell_used -------------------------------------------------------------- */
 
-/* Print a note on the runs of programs that a results file holds. */
-void sim_invocation_tell_stored(analysis_results *results);
+/* Print a note on the runs of programs among `ids`, a list or a query for SQL's IN (). */
+void sim_invocation_tell_stored(analysis_results *results, const char *ids);

@@ -30,8 +30,11 @@ char *sim_shards_new(const sim_shards *shards, const char *name);
 char *sim_shard_half(const char *path);
 /* Give a complete and closed shard its final name. */
 bool sim_shard_finish(const char *path, GError **error);
-/* Open a results file to show runs that this command has not made. Prints notes if it holds runs of
- * a policy program (invocation.h), or if finished runs wait beside it. */
+/* Open a results file to show runs that this command has not made. Prints a note if finished runs
+ * wait beside it. Call sim_results_tell_used once the runs are chosen. */
 analysis_results *sim_results_open(const char *path, GError **error);
+/* Print a note on the runs of policy programs (invocation.h) among those that the command uses.
+ * run_ids (int64_t): NULL if it uses all runs. */
+void sim_results_tell_used(analysis_results *results, const GArray *run_ids);
 /* Remove a database with its log. */
 void sim_shards_remove(const char *path);
