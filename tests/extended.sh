@@ -27,7 +27,7 @@ step_releases() { as_checked scenario T=long/release; }
 
 step_reference() {
     local test failed=0
-    for test in reference fluid-check plan-questions plan-sample fitted operators; do
+    for test in reference fluid-check plan-questions plan-sample fitted operators sql-steps; do
         DRAWS=4 as_checked scenario T=long/$test || failed=1
     done
     return $failed
