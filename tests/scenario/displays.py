@@ -79,7 +79,9 @@ def check_loss(case):
     percent = 100 * case.metric["loss_ratio"]
     near("summary", number(r"^  loss +([\d.]+) %", case.summary), percent, 0.06)
     near("heading", number(r"packets lost: ([\d.]+) %", case.heading), percent, 0.06)
-    near("bar", next(blocks(f"{case.name}/loss.dat"))[1][0][1], case.metric["lost_packets"], 0)
+    total, *causes = [row[1] for row in next(blocks(f"{case.name}/loss.dat"))[1]]
+    near("total bar", total, case.metric["lost_packets"], 0)
+    near("bars of the causes", sum(causes), total, 0)
 
 
 def check_overload(case):

@@ -523,17 +523,21 @@ Test(analysis_conclusions, a_policy_keeps_its_colour)
         }
 }
 
-/* All 188 packets were lost in the warm-up. */
+/* Of 188 packets, 180 were lost in the warm-up. An earlier release has no table measured_loss. */
 Test(analysis_conclusions, losses_in_the_warm_up_are_told_from_measured_ones)
 {
     put_made_run(&(made_run){"fair:safe", 1, 4, balanced, .loss = 0});
     change_file("INSERT INTO application_loss VALUES (1, 0, 'queue-full', 188, 1);"
-                "INSERT INTO metric VALUES (1, NULL, 'lost_packets', 0, 'packets')");
+                "INSERT INTO metric VALUES (1, NULL, 'lost_packets', 8, 'packets')");
     g_autoptr(analysis_drawing) d = figure("loss");
     SAYS(d->script, "'total after warm-up' 0, 'agent queue full' 1");
     SAYS(d->script, "by cause, warm-up included");
-    PLOTS(d, 0, 0, 1, 0);
+    PLOTS(d, 0, 0, 1, 8);
     PLOTS(d, 0, 1, 1, 188);
+    change_file("INSERT INTO measured_loss VALUES (1, 'queue-full', 8)");
+    g_autoptr(analysis_drawing) measured = figure("loss");
+    OMITS(measured->script, "warm-up included");
+    PLOTS(measured, 0, 1, 1, 8);
 }
 
 /* Three replications with values of 1, 2 and 6, against 3 times as much. */
