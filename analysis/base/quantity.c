@@ -3,38 +3,28 @@
 #include "analysis/base/quantity.h"
 
 #include <glib.h>
-#include <math.h>
 #include <string.h>
+
+#include "sim/units/quantity.h"
+
+/* Results files, axes and requirements give rates in millions. */
+static const sim_unit *analysis_unit_of(sim_dimension dimension)
+{
+    return dimension == SIM_DIMENSION_RATE ? sim_unit_of_symbol(dimension, "Mbit/s")
+         : dimension == SIM_DIMENSION_PACKET_RATE ? sim_unit_of_symbol(dimension, "Mpps")
+                                                  : sim_unit_base(dimension);
+}
 
 bool analysis_quantity(const char *text, double *value, const char **unit)
 {
-    static const struct {
-        const char *unit, *base;
-        double factor;
-    } units[] = {
-        {"", "", 1}, {"%", "%", 1}, {"packets", "packets", 1}, {"packet", "packets", 1},
-        {"ns", "s", 1e-9}, {"us", "s", 1e-6}, {"ms", "s", 1e-3}, {"s", "s", 1},
-        {"min", "s", 60}, {"h", "s", 3600}, {"bit/s", "Mbit/s", 1e-6},
-        {"kbit/s", "Mbit/s", 1e-3}, {"Mbit/s", "Mbit/s", 1}, {"Gbit/s", "Mbit/s", 1e3},
-        {"pps", "Mpps", 1e-6}, {"kpps", "Mpps", 1e-3}, {"Mpps", "Mpps", 1}, {"Gpps", "Mpps", 1e3},
-        {"B", "B", 1}, {"kB", "B", 1e3}, {"MB", "B", 1e6}, {"GB", "B", 1e9},
-        {"KiB", "B", 1024}, {"MiB", "B", 1048576}, {"GiB", "B", 1073741824},
-        {"/s", "/s", 1}, {"/min", "/s", 1 / 60.0}, {"/h", "/s", 1 / 3600.0},
-        {"mm", "m", 1e-3}, {"cm", "m", 1e-2}, {"m", "m", 1}, {"km", "m", 1e3},
-        {"m/s", "m/s", 1}, {"km/h", "m/s", 1 / 3.6},
-    };
-    char *end;
-    double number = g_ascii_strtod(text, &end);
-    if (end == text || !isfinite(number))
+    double number;
+    const sim_unit *given;
+    if (!sim_quantity_read(text, &number, &given))
         return false;
-    g_autofree char *rest = g_strstrip(g_strdup(end));
-    for (size_t i = 0; i < G_N_ELEMENTS(units); i++)
-        if (strcmp(rest, units[i].unit) == 0) {
-            *value = number * units[i].factor;
-            *unit = units[i].base;
-            return true;
-        }
-    return false;
+    const sim_unit *wanted = given ? analysis_unit_of(given->dimension) : NULL;
+    *value = given ? number * (sim_unit_size(given) / sim_unit_size(wanted)) : number;
+    *unit = given ? wanted->symbol : "";
+    return true;
 }
 
 char *analysis_key_words(const char *key)

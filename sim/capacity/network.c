@@ -15,16 +15,11 @@
 #include "models/mobility/mobility.h"
 #include "models/traffic/traffic.h"
 #include "sim/capacity/failures.h"
+#include "sim/units/quantity.h"
 
 const char *capacity_rate_text(double bps)
 {
-    static const char *const prefixes[] = {"", "k", "M", "G", "T"};
-    if (isinf(bps))
-        return "unlimited";
-    size_t i = 0;
-    for (; bps >= 1000 && i + 1 < G_N_ELEMENTS(prefixes); i++)
-        bps /= 1000;
-    return analysis_print("%.4g %sbit/s", bps, prefixes[i]);
+    return isinf(bps) ? "unlimited" : sim_rate_text(bps);
 }
 
 /* ---- reading a configuration ---------------------------------------------------------------- */

@@ -3,10 +3,13 @@
 
 #include "sim/fit/fit.h"
 
+#include <math.h>
+
 #include "analysis/base/format.h"
 #include "sim/fit/scenario_text.h"
 #include "sim/common/say.h"
 #include "sim/engine/config.h"
+#include "sim/units/quantity.h"
 
 sim_fit_texts *sim_fit_texts_new(void)
 {
@@ -56,12 +59,8 @@ bool sim_fit_fail(GError **error, const char *format, ...)
 
 const char *sim_fit_rate_text(double bps)
 {
-    static const char *const prefixes[] = {"", "k", "M", "G"};
-    size_t i = 0;
-    for (; bps >= (i == 0 ? 999.5 : 999.95) && i + 1 < G_N_ELEMENTS(prefixes); i++)
-        bps /= 1000;
-    return i == 0 || bps >= 1000 ? analysis_print("%.0f %sbit/s", bps, prefixes[i])
-                                 : analysis_print("%.4g %sbit/s", bps, prefixes[i]);
+    const double resolution = fmax(pow(10, floor(log10(bps)) - 3), 1);
+    return sim_rate_text(round(bps / resolution) * resolution);
 }
 
 const char *sim_fit_time_text(double seconds)

@@ -43,14 +43,13 @@ static bool parse_fit_choice(const char *option, const char *value, const char *
 
 static bool parse_unit_option(const char *unit, sim_notation *notation, GError **error)
 {
-    for (sim_dimension d = 0; d < SIM_DIMENSIONS; d++) {
-        const double size = sim_unit_size(unit, d);
-        if (size > 0 && notation->units[d] > 0 && notation->units[d] != size)
-            return sim_fit_fail(error, "--unit: `%s` contradicts an earlier --unit", unit);
-        if (size > 0) {
-            notation->units[d] = size;
-            return true;
-        }
+    sim_dimension d;
+    const double size = sim_measured_unit_stated(unit, &d);
+    if (size > 0 && notation->units[d] > 0 && notation->units[d] != size)
+        return sim_fit_fail(error, "--unit: `%s` contradicts an earlier --unit", unit);
+    if (size > 0) {
+        notation->units[d] = size;
+        return true;
     }
     return sim_fit_fail(error, "--unit: expected a rate (bit/s, Mbit/s, B/s), a volume (B, MB, "
                         "MiB) or a time (s, ms, min, h), found `%s`", unit);

@@ -131,7 +131,7 @@ sim_cell_state sim_cell_quantity(sim_notation *notation, const char *cell, sim_d
     if (!own_unit || strpbrk(own_unit, "0123456789"))
         return SIM_CELL_BAD;
     if (*own_unit)
-        unit = sim_unit_size(own_unit, dimension);
+        unit = sim_measured_unit_size(own_unit, dimension);
     else if (unit == 0)
         unit = notation->units[dimension];
     if (unit == 0 && *own_unit)
