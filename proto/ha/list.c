@@ -387,8 +387,10 @@ static void update_policy_view(mip6_ha *ha, int i, const mip6_ra *ra, const read
         p->reported_at_ns = ha->now_ns;
         p->sent_rate = 0;
         p->sent_count = 0;
-        if (mip6_ha_places(ha))
+        if (mip6_ha_places(ha)) {
             mip6_ha_estimate_reported(ha, (uint32_t)i, &before, r->vacancies);
+            mip6_ha_projection_reported(ha, (uint32_t)i, &before);
+        }
     }
     if (ra || ha->config->check_load)
         update_peer(ha, i);

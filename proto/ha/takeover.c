@@ -78,6 +78,8 @@ void mip6_ha_announce(mip6_ha *ha, const mip6_addr *home, int64_t now_ns)
 
 void mip6_ha_report(mip6_ha *ha, mip6_load_report *out)
 {
+    if (ha->list.hears_reports)
+        mip6_ha_load_advertised(ha);
     *out = (mip6_load_report){.queue = mip6_ha_queue_wire(ha),
                               .preference = mip6_ha_preference(ha),
                               .mn_count = mip6_ha_count(ha),
@@ -117,6 +119,7 @@ void mip6_ha_hear_report(mip6_ha *ha, const mip6_addr *peer, const mip6_load_rep
     mip6_header h = {.src = {{0xfe, 0x80}}};
     memcpy(h.src.b + 8, peer->b + 8, 8);
     mip6_ha_set_now(ha, now_ns);
+    ha->list.hears_reports = true;
     mip6_ra ra = advertisement(ha, peer, report, lifetime_ns);
     if (ha->serving)
         mip6_ha_on_ra(ha, &h, &ra);

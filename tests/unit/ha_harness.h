@@ -372,7 +372,8 @@ static inline void h_bound(h_world *w, int agent, uint32_t n)
 }
 
 /* An advertisement of an agent that is not in the world. */
-static inline void h_report(h_world *w, int agent, uint8_t who, uint16_t queue, uint16_t count)
+static inline void h_report_limits(h_world *w, int agent, uint8_t who, uint16_t queue,
+                                   uint16_t count, uint32_t kbps, uint16_t vacancies)
 {
     mip6_lladdr ll = {{2, 0, 0, 0, 2, who}};
     mip6_addr prefix = h_addr("2001:db8::");
@@ -381,12 +382,19 @@ static inline void h_report(h_world *w, int agent, uint8_t who, uint16_t queue, 
     mip6_message msg = {.kind = MIP6_MSG_RA};
     msg.u.ra = (mip6_ra){.flags = MIP6_RA_HOME_AGENT, .router_lifetime_s = 9, .has_slla = true,
                          .slla = ll, .n_prefixes = 1, .has_load = true, .load_queue = queue,
-                         .load_mn_count = count};
+                         .load_mn_count = count, .load_vacancies = vacancies,
+                         .has_capacity = kbps > 0, .capacity_kbps = kbps};
     msg.u.ra.prefixes[0] = (mip6_prefix_info){.prefix = mip6_addr_from_lladdr(&prefix, &ll),
                                               .length = 64, .on_link = true, .autonomous = true,
                                               .router_address = true, .valid_s = UINT32_MAX,
                                               .preferred_s = UINT32_MAX};
     h_send(w, agent, &ll, &h, &msg);
+}
+
+/* The same from an agent that advertises neither a capacity nor a limit of bindings. */
+static inline void h_report(h_world *w, int agent, uint8_t who, uint16_t queue, uint16_t count)
+{
+    h_report_limits(w, agent, who, queue, count, 0, 0);
 }
 
 static inline mip6_addr h_reporter(uint8_t who)

@@ -5,9 +5,15 @@
 #include "ha_harness.h"
 
 static uint64_t first_peer_nodes;   /* the estimate in the last call of the policy */
+/* Likewise, the loads of the first peer and of the agent itself, for each set of flags. */
+static uint32_t first_peer_load[4], own_load[4];
 
 static uint32_t first_usable(const mip6_view *view)
 {
+    for (unsigned how = 0; how < 4; how++) {
+        first_peer_load[how] = mip6_view_load(view, 0, how);
+        own_load[how] = mip6_view_load(view, MIP6_SELF, how);
+    }
     first_peer_nodes = mip6_view_nodes(view, 0);
     for (uint32_t i = 0; i < view->n_peers; i++)
         if (view->peers[i].has_load && !view->peers[i].blocked)
@@ -52,6 +58,19 @@ static uint8_t redirected_to(h_world *w, uint32_t node, uint8_t failed)
     h_send(w, 0, &router, &h, &msg);
     const mip6_ba *ba = &h_last(w, 0, MIP6_MSG_BA)->msg.u.ba;
     return ba->opt.has_redirect ? ba->opt.redirect.b[15] : 0;
+}
+
+/* The agent forwards up to 8 Mbit/s, and its load is its forwarding rate. */
+static h_world *rate_world(void)
+{
+    h_world *w = h_new(1, "fair", MIP6_PROFILE_SAFE);
+    policy = (mip6_policy){.abi = MIP6_POLICY_ABI, .name = "first", .advertises_load = true,
+                           .first_bu = to_first_usable, .place = first_usable};
+    w->config[0].policy = &policy;
+    w->config[0].dad = false;
+    w->config[0].capacity_kbps = 8000;
+    h_boot(w);
+    return w;
 }
 
 static uint8_t drained_to(uint32_t abi)
@@ -109,6 +128,69 @@ Test(proto_ha_place, the_estimate_decays_as_sessions_end)
     h_wait(w, 5 * H_S);
     redirected_to(w, 101, 0);
     cr_assert_float_eq((double)first_peer_nodes / MIP6_ONE_NODE, 60.7, 0.5);
+    h_free_world(w);
+}
+
+/* The peer's 100 nodes cause a load of 40,000, which it advertises on a scale of 4. */
+Test(proto_ha_place, a_projected_load_includes_the_nodes_sent_since_the_report)
+{
+    h_world *w = rate_world();
+    h_report_limits(w, 0, 1, 10000, 100, 8000, 0);
+    for (uint32_t node = 1; node <= 11; node++)
+        redirected_to(w, node, 0);
+    cr_assert_eq(first_peer_load[0], 40000);
+    cr_assert_float_eq((double)first_peer_load[MIP6_LOAD_PROJECTED], 40000 + 10 * 400, 10);
+    h_free_world(w);
+}
+
+/* The nodes of the first peer have doubled in the last second, which its 5 s average hardly shows:
+ * 100 nodes at 400 each, and a sixth of 100 more. */
+Test(proto_ha_place, a_projected_load_anticipates_the_moving_average)
+{
+    h_world *w = rate_world();
+    h_report_limits(w, 0, 1, 10000, 100, 8000, 0);
+    h_wait(w, H_S);
+    h_report_limits(w, 0, 1, 11667, 200, 8000, 0);
+    redirected_to(w, 1, 0);
+    cr_assert_float_eq((double)first_peer_load[MIP6_LOAD_PROJECTED], 200 * 400, 100);
+    h_free_world(w);
+}
+
+Test(proto_ha_place, the_own_load_as_reported_changes_only_with_an_advertisement)
+{
+    h_world *w = rate_world();
+    h_report(w, 0, 1, 0, 0);
+    h_forget(w);
+    while (h_count(w, 0, MIP6_MSG_RA) == 0)
+        h_wait(w, H_S / 100);
+    mip6_ha_carried(w->ha[0], 1000000);
+    h_wait(w, H_S / 2);
+    redirected_to(w, 1, 0);
+    cr_assert(own_load[0] > 10000 && own_load[MIP6_LOAD_AS_REPORTED] == 0);
+    while (h_count(w, 0, MIP6_MSG_RA) == 0)
+        h_wait(w, H_S / 100);
+    uint16_t advertised = h_last(w, 0, MIP6_MSG_RA)->msg.u.ra.load_queue;
+    redirected_to(w, 2, 0);
+    cr_assert(advertised > 0 && own_load[MIP6_LOAD_AS_REPORTED] == 4u * advertised);
+    h_free_world(w);
+}
+
+/* A tenth of the first peer's sessions ends each second, as above. It then reports two vacancies,
+ * which the wire format gives as 3. */
+Test(proto_ha_place, a_known_vacancy_is_preferred_to_an_expected_one)
+{
+    h_world *w = placing_world(MIP6_POLICY_ABI);
+    for (uint32_t node = 1; node <= 40; node++) {
+        h_wait(w, H_S / 10);
+        redirected_to(w, node, 0);
+        if (node % 20 == 0)
+            h_report(w, 0, 1, 60000, 100);
+    }
+    h_report_limits(w, 0, 1, 60000, 100, 0, 3);
+    cr_assert(redirected_to(w, 41, 0) == 1 && redirected_to(w, 42, 0) == 1);
+    h_wait(w, H_S);
+    cr_assert_eq(redirected_to(w, 43, 0), 2);
+    cr_assert_lt(first_peer_nodes, 100 * MIP6_ONE_NODE, "although vacancies are expected");
     h_free_world(w);
 }
 
