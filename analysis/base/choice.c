@@ -489,6 +489,13 @@ static bool add_run_range(analysis_results *r, int64_t first, int64_t last, GArr
     return true;
 }
 
+const char *analysis_run_range_hint(analysis_results *r)
+{
+    g_autofree char *hint = analysis_text(r, "SELECT '; its runs are ' || min(run_id) || ' to ' ||"
+                                             " max(run_id) FROM run");
+    return g_intern_string(hint ? hint : "");
+}
+
 GArray *analysis_run_list(analysis_results *r, const char *list, GError **error)
 {
     g_autoptr(GArray) ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
@@ -506,7 +513,8 @@ GArray *analysis_run_list(analysis_results *r, const char *list, GError **error)
             return NULL;
         }
         if (!add_run_range(r, first, last, ids)) {
-            analysis_bad(error, "%s: has no run %" G_GINT64_FORMAT, r->path, first);
+            analysis_bad(error, "%s: has no run %" G_GINT64_FORMAT "%s", r->path, first,
+                         analysis_run_range_hint(r));
             return NULL;
         }
         if (*c++ == '\0')

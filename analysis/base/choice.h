@@ -35,5 +35,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_choice, analysis_choice_free)
 /* Ids (int64_t) of the runs in a list such as "1,3-5". A range may have gaps. NULL with *error if
  * the text is no such list, or if a number or range in it has no run. */
 GArray *analysis_run_list(analysis_results *results, const char *list, GError **error);
+/* "; its runs are 1 to 8", to append to an error; "" if there are none. Do not free it. */
+const char *analysis_run_range_hint(analysis_results *results);
 /* run_ids NULL means all runs. */
 bool analysis_is_among(const GArray *run_ids, int64_t id);

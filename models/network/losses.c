@@ -37,23 +37,6 @@ static bool read_ranges(const sim_section *at, rule *r, GError **error)
                                      "range such as 2-4 or 3-", wrong);
 }
 
-/* Free with g_free. */
-static char *nearest_node(sim_engine *engine, const char *name)
-{
-    char *nearest = NULL;
-    size_t best = SIZE_MAX;
-    for (size_t i = 0; i < sim_engine_n_entities(engine); i++) {
-        const char *other = sim_engine_name(engine, (sim_id)i);
-        size_t d = sim_edit_distance(name, other);
-        if (!nearest || d < best) {
-            best = d;
-            g_free(nearest);
-            nearest = g_strdup(other);
-        }
-    }
-    return nearest;
-}
-
 static bool find_loss_end(sim_engine *engine, const sim_section *at, const char *key,
                           const char *name, sim_id *id, GError **error)
 {
@@ -65,9 +48,11 @@ static bool find_loss_end(sim_engine *engine, const sim_section *at, const char 
             *id = (sim_id)i;
     if (*id != MODEL_NOBODY)
         return true;
-    g_autofree char *nearest = nearest_node(engine, name);
-    return sim_config_fail(at, key, error, "there is no node `%s`; the nearest name is `%s`", name,
-                           nearest);
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (size_t i = 0; i < sim_engine_n_entities(engine); i++)
+        g_ptr_array_add(names, g_strdup(sim_engine_name(engine, (sim_id)i)));
+    return sim_config_fail(at, key, error, "there is no node `%s`%s", name,
+                           sim_name_hint(name, names));
 }
 
 static bool read_rule(sim_engine *engine, const sim_section *at, rule *r, GError **error)

@@ -7,6 +7,7 @@
 
 #include "mip6_types.h"
 #include "sim/engine/config.h"
+#include "sim/engine/nearest.h"
 #include "sim/record/describe.h"
 
 enum { MOST_COLUMNS = 16, NARROWEST = 8, TIME_WIDTH = 10, CLOCK_WIDTH = 14, NOWHERE = -1 };
@@ -138,14 +139,22 @@ static void add_column(sim_chart *c, node *n)
     g_ptr_array_add(c->columns, n);
 }
 
+static bool refuse_chart_node(const sim_chart *c, const char *name, GError **error)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    for (guint i = 0; i < c->nodes->len; i++)
+        g_ptr_array_add(names, (gpointer)((const node *)c->nodes->pdata[i])->name);
+    g_set_error(error, SIM_CONFIG_ERROR, SIM_ERROR_BAD, "there is no node `%s`%s", name,
+                sim_name_hint(name, names));
+    return false;
+}
+
 static bool name_columns(sim_chart *c, GError **error)
 {
     for (char **name = c->options->nodes; *name; name++) {
         node *n = g_hash_table_lookup(c->by_name, *name);
-        if (!n) {
-            g_set_error(error, SIM_CONFIG_ERROR, SIM_ERROR_BAD, "there is no node `%s`", *name);
-            return false;
-        }
+        if (!n)
+            return refuse_chart_node(c, *name, error);
         add_column(c, n);
     }
     return true;
@@ -166,10 +175,8 @@ bool sim_chart_columns(sim_chart *c, GError **error)
 {
     const char *about = c->options->about;
     c->about = about ? g_hash_table_lookup(c->by_name, about) : NULL;
-    if (about && !c->about) {
-        g_set_error(error, SIM_CONFIG_ERROR, SIM_ERROR_BAD, "there is no node `%s`", about);
-        return false;
-    }
+    if (about && !c->about)
+        return refuse_chart_node(c, about, error);
     if (c->options->nodes && !name_columns(c, error))
         return false;
     if (!c->options->nodes)

@@ -56,7 +56,7 @@ static GString *slurp(const char *file, GPtrArray *errors)
         int e = in ? EISDIR : errno;
         int code = e == EACCES || e == EPERM || e == EIO ? SIM_ERROR_CANNOT : SIM_ERROR_BAD;
         sim_lines_error(errors, code, file, 0, "cannot be read: %s%s", g_strerror(e),
-                        e == ENOENT ? sim_scenario_hint(file, "scenarios") : "");
+                        e == ENOENT ? sim_scenario_hint(file, file, "scenarios") : "");
         if (in)
             fclose(in);
         return NULL;
@@ -124,7 +124,7 @@ static bool is_first(line_reader *r, const char *group, const char *key)
     if (before && key)
         return BAD(r, "`%s` is given twice in [%s]: first in line %d", key, group, before);
     if (before)
-        return BAD(r, "[%s] is given twice: first in line %d", group, before);
+        return BAD(r, "[%s] is given twice: first in line %d. Merge the two", group, before);
     g_hash_table_insert(r->seen, g_steal_pointer(&id), GINT_TO_POINTER(r->line));
     return true;
 }
@@ -221,7 +221,7 @@ static void read_key_and_value(line_reader *r, char *text, char *equals)
                (!r->group || strcmp(r->group, "scenario") == 0)) {
         set_include(r, value);
     } else if (!r->group) {
-        BAD(r, "`%s` precedes the first [section]", key);
+        BAD(r, "`%s` precedes the first [section]: put a header such as [scenario] above it", key);
     } else if (is_first(r, r->group, key) && unescape(r, value)) {
         g_array_append_val(r->found, ((sim_line){
             .group = r->group, .key = g_string_chunk_insert_const(r->out->strings, key),
@@ -241,6 +241,15 @@ static const char *cut_comment(char *text)
     return "";
 }
 
+static void refuse_line(line_reader *r, const char *text)
+{
+    const int key_length = (int)strcspn(text, ": \t");
+    const char *value = text + key_length + strspn(text + key_length, ": \t");
+    g_autofree char *hint = *value ? g_strdup_printf("; write `%.*s = %s`", key_length, text, value)
+                                   : g_strdup("");
+    BAD(r, "`%s` is neither `key = value`, nor `[section]`, nor a # comment%s", text, hint);
+}
+
 static void read_scenario_line(line_reader *r, char *text)
 {
     text = strip_blanks(text);
@@ -249,14 +258,14 @@ static void read_scenario_line(line_reader *r, char *text)
     r->by_default = strcmp(cut_comment(text), " default") == 0;
     text = strip_blanks(text);
     char *equals = strchr(text, '=');
-    if (*text == '[')
+    if (*text == ';' || g_str_has_prefix(text, "//"))
+        BAD(r, "a comment begins with #, not with %s", *text == ';' ? ";" : "//");
+    else if (*text == '[')
         read_group_header(r, text);
     else if (equals)
         read_key_and_value(r, text, equals);
-    else if (*text == ';')
-        BAD(r, "a comment begins with #, not with ;");
     else
-        BAD(r, "`%s` is neither `key = value`, nor `[section]`, nor a # comment", text);
+        refuse_line(r, text);
 }
 
 static void read_text(line_reader *r, GString *text)

@@ -19,6 +19,7 @@ GPtrArray *sim_scenarios_in(const char *folder);
 char *sim_scenario_in(const char *folder, const char *name, bool subfolders);
 /* The path of `quickstart` or `scenarios/quickstart.ini`, or NULL. Free with g_free. */
 char *sim_scenario_shipped(const char *name);
-/* Returns "; did you mean `upf`?" if a scenario in the folder `own` (may be NULL) or one that comes
- * with mip6sim has a similar name, and "" otherwise. */
-const char *sim_scenario_hint(const char *name, const char *own);
+/* A hint for a scenario `name` that is not at `path`: "; did you mean `upf`?" if one beside that
+ * path, in the folder `own` (may be NULL) or among those of mip6sim has a similar name; otherwise
+ * the command that lists the latter. */
+const char *sim_scenario_hint(const char *name, const char *path, const char *own);

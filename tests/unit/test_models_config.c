@@ -129,9 +129,9 @@ Test(models_config, failures_of_one_agent_that_overlap)
 
 Test(models_config, a_loss_between_unknown_nodes)
 {
-    refuses("[loss a]\nfrom = mn77\n", "there is no node `mn77`; the nearest name is `mn7`");
-    refuses("[loss a]\nto = rooter\n", "x.ini:2: [loss a] to: there is no node `rooter`; the "
-                                       "nearest name is `router`");
+    refuses("[loss a]\nfrom = mn77\n", "there is no node `mn77`; did you mean `mn7`?");
+    refuses("[loss a]\nto = rooter\n", "x.ini:2: [loss a] to: there is no node `rooter`; did "
+                                       "you mean `router`?");
 }
 
 /* RFC 5142 6.1: the deregistration is the answer. */

@@ -175,7 +175,7 @@ Test(record_chart, columns_that_cannot_be)
     GError *error = NULL;
     add_node(&f, 3, "mobile-node", "mn0", "2001:db8:1::5");
     cr_assert(!sim_chart_columns(chart, &error));
-    cr_assert_str_eq(error->message, "there is no node `mn7`");
+    cr_assert_str_eq(error->message, "there is no node `mn7`; did you mean `mn0`?");
     g_clear_error(&error);
     sim_chart_free(chart);
 

@@ -13,6 +13,13 @@ static void says(const char *text, const char *message)
     leave_folder(g_steal_pointer(&folder));
 }
 
+/* The ends of errors that list the valid names. */
+#define ALL_SECTIONS \
+    "; expected one of scenario, home-link, home-agent, policy, mobility, sweep, regress\n"
+#define ALL_LINK_KEYS \
+    "; expected one of rate, buffer, queue, delay, jitter, dad, loss, moves, extra, length, " \
+    "speed, order, level, trace, steps, prefix (see `mip6sim list keys home-link`)\n"
+
 Test(scenario_read, an_empty_file_is_all_defaults)
 {
     char *folder = enter_folder();
@@ -97,25 +104,25 @@ Test(scenario_read, unknown_names_get_the_nearest)
     says("[home-lnik]\n", "x.ini:1: there is no section [home-lnik]; did you mean `home-link`?\n");
     says("[home-link]\nrtae = 1 Mbit/s\n",
          "x.ini:2: [home-link] has no key `rtae`; did you mean `rate`?\n");
-    says("[home-link]\nxyzzy = 1\n", "x.ini:2: [home-link] has no key `xyzzy`\n");
+    says("[home-link]\nxyzzy = 1\n", "x.ini:2: [home-link] has no key `xyzzy`" ALL_LINK_KEYS);
     says("[home-link]\nduration = 1 s\n",
          "x.ini:2: [home-link] has no key `duration`: it is a key of [scenario]\n");
     says("[swep]\n", "x.ini:1: there is no section [swep]; did you mean `sweep`?\n");
-    says("[xyzzy]\n", "x.ini:1: there is no section [xyzzy]\n");
-    says("[home-link]\nname[de] = 1\n", "x.ini:2: [home-link] has no key `name[de]`\n");
+    says("[xyzzy]\n", "x.ini:1: there is no section [xyzzy]" ALL_SECTIONS);
+    says("[home-link]\nname[de] = 1\n", "x.ini:2: [home-link] has no key `name[de]`" ALL_LINK_KEYS);
     says("[mobility]\nmodel = random-waypont\n",
          "x.ini:2: [mobility] model: there is no `random-waypont`; did you mean "
-         "`random-waypoint`? (known: static, random-waypoint, trace)\n");
+         "`random-waypoint`?\n");
 }
 
 Test(scenario_read, keys_of_other_variants_say_whose)
 {
     says("[mobility]\nmodel = static\npause = 1 s\n",
          "x.ini:3: [mobility] pause: `pause` belongs to model = random-waypoint, and here model = "
-         "static\n");
+         "static; change `model`, or remove the key\n");
     says("[policy]\ndwell = 1 s\n",
          "x.ini:2: [policy] dwell: `dwell` belongs to name = hybrid:tuned, and here name = "
-         "hybrid:safe\n");
+         "hybrid:safe; change `name`, or remove the key\n");
 }
 
 Test(scenario_read, twice_is_an_error_with_both_lines)
@@ -123,9 +130,9 @@ Test(scenario_read, twice_is_an_error_with_both_lines)
     says("[home-link]\nrate = 1 Mbit/s\n\nrate = 2 Mbit/s\n",
          "x.ini:4: `rate` is given twice in [home-link]: first in line 2\n");
     says("[home-link]\n[policy]\n[home-link]\n",
-         "x.ini:3: [home-link] is given twice: first in line 1\n");
+         "x.ini:3: [home-link] is given twice: first in line 1. Merge the two\n");
     says("[home-agent a]\n[home-agent  a]\n",
-         "x.ini:2: [home-agent a] is given twice: first in line 1\n");
+         "x.ini:2: [home-agent a] is given twice: first in line 1. Merge the two\n");
     says("include = x.ini\n[scenario]\ninclude = x.ini\n",
          "x.ini:3: `include` is given twice: first in line 1\n"
          "x.ini:1: files include each other: x.ini -> x.ini\n");
@@ -138,7 +145,8 @@ Test(scenario_read, lines_that_are_nothing_are_told)
     says("[home-link]\nrate\n",
          "x.ini:2: `rate` is neither `key = value`, nor `[section]`, nor a # comment\n");
     says("; old\n", "x.ini:1: a comment begins with #, not with ;\n");
-    says("rate = 1 Mbit/s\n", "x.ini:1: `rate` precedes the first [section]\n");
+    says("rate = 1 Mbit/s\n", "x.ini:1: `rate` precedes the first [section]: put a header such as "
+         "[scenario] above it\n");
     says("[home-link]\n= 5\n", "x.ini:2: there is no key before the `=`\n");
     says("[scenario]\nname = caf\xe9\n", "x.ini:2: is not UTF-8 text: byte 0xe9; save "
          "it as UTF-8\n");
@@ -154,18 +162,19 @@ Test(scenario_read, lines_that_are_nothing_are_told)
 Test(scenario_read, all_errors_are_told_at_once)
 {
     says("[home-link]\nrate = 10\ndelay = 1 h\ncolour = red\n[nothing]\n",
-         "x.ini:5: there is no section [nothing]\n"
+         "x.ini:5: there is no section [nothing]" ALL_SECTIONS
          "x.ini:2: [home-link] rate: `10` lacks a unit: expected a rate with its unit, such as "
          "`10 Mbit/s`, or `unlimited` (bit/s, kbit/s, Mbit/s, Gbit/s)\n"
          "x.ini:3: [home-link] delay: `1 h` is out of range: expected 1 us to 10 s\n"
-         "x.ini:4: [home-link] has no key `colour`\n");
+         "x.ini:4: [home-link] has no key `colour`" ALL_LINK_KEYS);
 }
 
 Test(scenario_read, files_that_are_no_scenario)
 {
     char *folder = enter_folder();
     g_autofree char *missing = errors_of("none.ini", NULL, 0);
-    cr_assert_str_eq(missing, "none.ini: cannot be read: No such file or directory\n");
+    cr_assert_str_eq(missing, "none.ini: cannot be read: No such file or directory (see "
+                              "`mip6sim list scenarios`)\n");
     g_autofree char *is_folder = errors_of(folder, NULL, 0);
     cr_assert(strstr(is_folder, "Is a directory") != NULL);
     g_autofree char *zero = errors_of("/dev/zero", NULL, 0);
@@ -227,8 +236,8 @@ Test(scenario_read, cycles_show_their_way)
     cr_assert_str_eq(self, "self.ini:1: files include each other: self.ini -> self.ini\n");
     put("gone.ini", "\ninclude = none.ini\n");
     g_autofree char *gone = errors_of("gone.ini", NULL, 0);
-    g_autofree char *want = g_strdup_printf("gone.ini:2: include: there is no file %s/none.ini\n",
-                                            folder);
+    g_autofree char *want = g_strdup_printf("gone.ini:2: include: there is no file %s/none.ini; "
+                                            "did you mean `gone.ini`?\n", folder);
     cr_assert_str_eq(gone, want);
     leave_folder(folder);
 }
@@ -341,11 +350,10 @@ Test(scenario_read, contradicting_profiles_are_refused)
     says("[policy]\nname = hybrid:safe\nprofile = tuned\n",
          "x.ini:3: [policy] profile: `tuned` contradicts name = hybrid:safe\n");
     says("[policy]\nname = static-dhaad\nprofile = tuned\n",
-         "x.ini:2: [policy] name: there is no `static-dhaad:tuned` (known: static-dhaad, "
-         "hybrid:safe|tuned)\n");
+         "x.ini:2: [policy] name: there is no `static-dhaad:tuned`; did you mean "
+         "`static-dhaad`?\n");
     says("[policy]\nname = hybrid:fast\n",
-         "x.ini:2: [policy] name: there is no `hybrid:fast`; did you mean `hybrid:safe`? (known: "
-         "static-dhaad, hybrid:safe|tuned)\n");
+         "x.ini:2: [policy] name: there is no `hybrid:fast`; did you mean `hybrid:safe`?\n");
 }
 
 Test(scenario_read, keys_of_a_replaced_choice_are_left_out_and_typed_ones_noted)
@@ -368,6 +376,7 @@ Test(scenario_read, keys_of_a_replaced_choice_are_left_out_and_typed_ones_noted)
     }
     put("bad.ini", "[policy]\nname = hybrid:tuned\ndwel = 5 s\n");
     g_autofree char *all = errors_of("bad.ini", o, 1);
-    cr_assert_str_eq(all, "bad.ini:3: [policy] has no key `dwel`\n");
+    cr_assert_str_eq(all, "bad.ini:3: [policy] has no key `dwel`; expected one of name, profile, "
+                          "light (see `mip6sim list keys policy`)\n");
     leave_folder(folder);
 }

@@ -1,0 +1,138 @@
+/* Corrects surplus arguments, which are usually values that lack their quotes or their option.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <string.h>
+
+#include "analysis/figures/plot.h"
+#include "mip6.h"
+#include "models/measure/metric.h"
+#include "sim/common/say.h"
+#include "sim/hints/command_line.h"
+
+static bool text_matches(const char *pattern, const char *text)
+{
+    return g_regex_match_simple(pattern, text, G_REGEX_RAW, 0);
+}
+
+static bool is_policy_word(const char *word)
+{
+    g_autofree char *name = g_strndup(word, strcspn(word, ":+,"));
+    return mip6_policy_find(name) != NULL;
+}
+
+static bool is_file_word(const char *word)
+{
+    return sim_hint_is_scenario(word) || g_str_has_suffix(word, ".db") ||
+           sim_hint_is_database(word);
+}
+
+/* The option whose value this word probably is, or NULL. */
+static const GOptionEntry *option_for_word(const sim_syntax *command, const char *word)
+{
+    const struct { bool fits; const char *option; } kinds[] = {
+        {is_policy_word(word), "policies"},
+        {is_policy_word(word), "policy"},
+        {strchr(word, '=') && !strpbrk(word, "<>"), "set"},
+        {strpbrk(word, "<>") != NULL, "require"},
+        {model_metric_find(word, true) != NULL, "metric"},
+        {analysis_figure_find(word) && strcmp(command->name, "plot") == 0, "figure"},
+        {text_matches("^ha\\d+$", word), "agent"},
+        {text_matches("^(ha|mn)\\d+$", word), "node"},
+        {text_matches("^\\d+$", word), "replications"},
+        {text_matches("\\.(svg|png|pdf|html)$", word), "out"},
+        {text_matches("\\.db$", word) && strcmp(command->arguments, "FILE") == 0, "out"},
+        {!is_file_word(word), "csv"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++)
+        if (kinds[i].fits && sim_syntax_option(command, kinds[i].option))
+            return sim_syntax_option(command, kinds[i].option);
+    return NULL;
+}
+
+/* The option with all these values, in the form that it takes them. */
+static char *option_with_values(const GOptionEntry *option, char **values)
+{
+    if (g_str_has_prefix(option->long_name, "polic")) {
+        for (char **value = values; *value; value++)
+            g_strstrip(g_strdelimit(*value, ",", ' '));
+        g_autofree char *list = g_strjoinv(",", values);
+        return g_strdup_printf("write --%s %s", option->long_name, g_strdelimit(list, " ", ','));
+    }
+    GString *text = g_string_new("write");
+    for (; *values; values++)
+        g_string_append_printf(text, " --%s %s", option->long_name, sim_cli_quote(*values));
+    return g_string_free(text, FALSE);
+}
+
+/* The option with one value that consists of all these words. */
+static char *option_with_quotes(const GOptionEntry *option, char **words)
+{
+    g_autofree char *value = g_strjoinv(" ", words);
+    if (strcmp(option->long_name, "set") == 0 && !strchr(value, '=')) {
+        value[strlen(words[0])] = '=';
+        return g_strdup_printf("write --set %s", sim_cli_quote(value));
+    }
+    return g_strdup_printf("quote the value, as in --%s %s", option->long_name,
+                           sim_cli_quote(value));
+}
+
+/* Is `next` the rest of the option's value, such as its unit? */
+static bool continues_value(const sim_word *option, const char *next)
+{
+    const char *name = option->option->long_name;
+    const bool is_unit = text_matches("[\\d.]$", option->value) &&
+                         text_matches("^(%|\\pL{1,7}(/\\pL+)?),?$", next) && !is_policy_word(next);
+    const bool is_open = text_matches("^(set|where|vary|require)$", name) &&
+                         (!text_matches("[=<>].*[^,=]$", option->value) || *next == '%');
+    return is_unit || is_open;
+}
+
+/* first: the first surplus word. file: the argument that is the command's file. */
+static char *surplus_hint(const sim_command_line *line, guint first, guint file)
+{
+    const sim_word *before = first > 0 && line->words[first - 1].value ? &line->words[first - 1]
+                                                                       : NULL;
+    const char *word = line->words[first].text;
+    const GOptionEntry *option = option_for_word(line->command, word);
+    const bool continues = before && continues_value(before, word);
+    const bool repeats = before && !is_file_word(word) && (option ? option->arg_data ==
+        before->option->arg_data : before->option->arg == G_OPTION_ARG_FILENAME_ARRAY ||
+        before->option->arg == G_OPTION_ARG_STRING_ARRAY);
+    g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+    if (continues || repeats)
+        g_strv_builder_add(builder, before->value);
+    for (guint i = first; i < line->n && !line->words[i].is_option && i != file; i++)
+        g_strv_builder_add(builder, line->words[i].text);
+    g_auto(GStrv) words = g_strv_builder_end(builder);
+    if (continues)
+        return option_with_quotes(before->option, words);
+    if (repeats || option)
+        return option_with_values(repeats ? before->option : option, words);
+    const char *flag = first > 0 ? line->words[first - 1].text : "";
+    if (text_matches("^--(json|latex)$", flag))
+        return g_strdup_printf("%s prints to standard output, so write %s > %s", flag, flag,
+                               sim_cli_quote(word));
+    if (g_str_has_suffix(word, ".db") && strcmp(line->command->name, "compare") == 0)
+        return g_strdup("one results file at a time. To compare runs, append them to one file with "
+                        "--out");
+    return NULL;
+}
+
+char *sim_hint_arguments(const sim_command_line *line)
+{
+    if (!text_matches("^(FILE|DB|FILE\\|DB)$", line->command->arguments))
+        return NULL;
+    guint file = line->n, surplus = line->n;
+    for (guint i = 0; i < line->n; i++)
+        if (!line->words[i].is_option && (file == line->n ||
+            (!is_file_word(line->words[file].text) && is_file_word(line->words[i].text))))
+            file = i;
+    for (guint i = line->n; i-- > 0;)
+        if (!line->words[i].is_option && i != file)
+            surplus = i;
+    if (surplus == line->n)
+        return file < line->n ? sim_hint_file(line->command, line->words[file].text) : NULL;
+    g_autofree char *hint = surplus_hint(line, surplus, file);
+    return hint ? g_strdup_printf("unexpected argument `%s`: %s", line->words[surplus].text, hint)
+                : NULL;
+}

@@ -1,0 +1,64 @@
+/* Divides a command line into options and arguments. See hints.h.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/hints/command_line.h"
+
+#include <string.h>
+
+const GOptionEntry *sim_syntax_option(const sim_syntax *command, const char *name)
+{
+    for (const GOptionEntry *o = command->options; o->long_name; o++)
+        if (*name && strcmp(o->long_name, name) == 0)
+            return o;
+    return NULL;
+}
+
+/* Read letters such as -qr5, up to the first that is unknown or takes a value. */
+static void read_option_letters(const sim_syntax *command, sim_word *word)
+{
+    for (const char *letter = word->text + 1; *letter; letter++) {
+        const GOptionEntry *o = command->options;
+        while (o->long_name && o->short_name != *letter)
+            o++;
+        word->option = o->long_name ? o : NULL;
+        if (!word->option)
+            return;
+        if (o->arg != G_OPTION_ARG_NONE) {
+            word->value = letter[1] ? letter + 1 : NULL;
+            return;
+        }
+    }
+}
+
+/* Read an option, and advance *words over its value if that is a word of its own. */
+static sim_word read_option_word(const sim_syntax *command, char ***words)
+{
+    const char *text = **words, *equals = strchr(text, '=');
+    sim_word word = {.text = text, .is_option = true};
+    if (text[1] == '-') {
+        g_autofree char *name = g_strndup(text + 2, strcspn(text + 2, "="));
+        word.option = sim_syntax_option(command, name);
+        word.value = equals ? equals + 1 : NULL;
+    } else {
+        read_option_letters(command, &word);
+    }
+    if (!word.value && word.option && word.option->arg != G_OPTION_ARG_NONE && (*words)[1])
+        word.value = *++*words;
+    return word;
+}
+
+char *sim_hint_command_line(const sim_syntax *command, const sim_syntax *all, char **words)
+{
+    g_autoptr(GArray) read = g_array_new(FALSE, FALSE, sizeof(sim_word));
+    for (; *words; words++) {
+        if (strcmp(*words, "--") == 0)
+            return NULL;
+        const bool is_option = (*words)[0] == '-' && (*words)[1] != '\0';
+        const sim_word word = is_option ? read_option_word(command, &words)
+                                        : (sim_word){.text = *words};
+        g_array_append_val(read, word);
+    }
+    const sim_command_line line = {command, all, (const sim_word *)(void *)read->data, read->len};
+    char *error = sim_hint_options(&line);
+    return error ? error : sim_hint_arguments(&line);
+}

@@ -1,0 +1,167 @@
+/* Corrects options: unknown ones, missing values, and keys without their section.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <string.h>
+
+#include "models/config/config.h"
+#include "sim/common/say.h"
+#include "sim/hints/command_line.h"
+#include "sim/scenario/hints.h"
+
+/* Options of other simulators whose job is done in another way here. */
+static const struct {
+    const char *options;        /* a regular expression */
+    const char *command;        /* NULL: any */
+    const char *advice;
+} substitutes[] = {
+    {"--(trace|tracing|ascii|log|eventlog|record-eventlog)", NULL,
+     "`mip6sim chart` shows the messages of a run, and `mip6sim run --pcap DIR` captures packets"},
+    {"--(PrintAttributes|PrintGlobals|PrintGroups?|PrintTypeIds|ns3::.*)", NULL,
+     "`mip6sim list keys` shows what --set can change"},
+    {"-[cf]|--(config|scenario|ini|file|input)", NULL, "name the file without an option"},
+    {"-u|--(gui|vis|visualize|anim|animate)", NULL, "`mip6sim watch` animates a run"},
+    {"--(plot|graph)", NULL, "`mip6sim plot DB` draws the results"},
+    {"--(PrintHelp|usage)|-\\?", NULL, "did you mean `--help`?"},
+    {"-v|--version", NULL, "`mip6sim --version` prints the version"},
+    {"--(vary|param|parameter|range|values)", "sweep",
+     "list the values in the scenario's [sweep], or write --set 'sweep.SECTION.KEY=A, B'"},
+    {"--(dry-run|validate|check)", NULL, "`mip6sim check` tests a scenario without running it"},
+    {"--(baseline|base|reference|against)", "compare", "the first of --policies is the baseline"},
+    {"--list", "plot", "the help lists the figures"},
+    {"--(table|tables)", "export", "--csv DIR writes one file for each table"},
+    {"--(json|format)", "export",
+     "it writes --csv DIR or --db FILE; `run` and `compare` have --json"},
+};
+
+static const char *substitute_for(const sim_syntax *command, const char *option)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(substitutes); i++) {
+        g_autofree char *whole = g_strdup_printf("^(%s)$", substitutes[i].options);
+        const char *only = substitutes[i].command;
+        if ((!only || strcmp(only, command->name) == 0) &&
+            g_regex_match_simple(whole, option, G_REGEX_RAW, 0))
+            return substitutes[i].advice;
+    }
+    return NULL;
+}
+
+char *sim_hint_as_key(const char *option, const char *name, const char *value)
+{
+    size_t n;
+    const sim_group *const *groups = model_groups(&n);
+    g_autoptr(GPtrArray) paths = sim_key_paths(groups, n);
+    g_autoptr(GPtrArray) near = sim_nearest_names(name, paths, SIM_NEAR_NAME);
+    GString *text = g_string_new(NULL);
+    for (guint i = 0; i < near->len; i++) {
+        g_autofree char *setting = g_strconcat(near->pdata[i], "=", value ? value : "VALUE", NULL);
+        g_string_append_printf(text, "%s--%s %s", i > 0 ? " or " : "", option,
+                               sim_cli_quote(setting));
+    }
+    return g_string_free(text, near->len == 0);
+}
+
+/* The commands that have this option, as "`mip6sim plot` and `mip6sim explain`"; or NULL. The
+ * options of `new` stand for keys, so they do not count. */
+static char *commands_with(const sim_syntax *all, const char *option)
+{
+    GString *text = g_string_new(NULL);
+    for (; all->name; all++)
+        if (sim_syntax_option(all, option) && strcmp(all->name, "new") != 0)
+            g_string_append_printf(text, "%s`mip6sim %s`", text->len ? ", " : "", all->name);
+    return g_string_free(text, text->len == 0);
+}
+
+/* Without their dashes. hidden: also those that the help omits. */
+static GPtrArray *option_names(const sim_syntax *command, bool hidden)
+{
+    GPtrArray *names = g_ptr_array_new();
+    for (const GOptionEntry *o = command->options; o->long_name; o++)
+        if (*o->long_name && (hidden || !(o->flags & G_OPTION_FLAG_HIDDEN)))
+            g_ptr_array_add(names, (gpointer)o->long_name);
+    return names;
+}
+
+static char *all_options_text(const sim_syntax *command)
+{
+    g_autoptr(GPtrArray) names = option_names(command, false);
+    GString *text = g_string_new(names->len > 0 ? "; its options are" : "; it has no options");
+    for (guint i = 0; i < names->len; i++)
+        g_string_append_printf(text, "%s --%s", i > 0 ? "," : "", (char *)names->pdata[i]);
+    if (strcmp(command->name, "new") == 0)
+        g_string_append(text, ". For other settings, edit the file that it writes");
+    return g_string_free(text, FALSE);
+}
+
+/* value: the word that may be the option's value, or NULL. */
+static char *unknown_option_hint(const sim_command_line *line, const char *option,
+                                 const char *value)
+{
+    const char *name = option + strspn(option, "-");
+    const char *advice = substitute_for(line->command, option);
+    if (advice)
+        return g_strconcat("; ", advice, NULL);
+    if (strlen(name) < 2)
+        return all_options_text(line->command);
+    g_autoptr(GPtrArray) names = option_names(line->command, true);
+    g_autoptr(GPtrArray) near = sim_nearest_names(name, names, SIM_NEAR_WORDS);
+    g_autofree char *others = commands_with(line->all, name);
+    g_autofree char *as_key = sim_syntax_option(line->command, "set")
+        ? sim_hint_as_key("set", name, value) : NULL;
+    if (near->len > 0 && !(as_key && strchr(name, '.')))
+        return g_strdup_printf("; did you mean `--%s`?", (char *)near->pdata[0]);
+    if (others)
+        return g_strconcat("; it is an option of ", others, NULL);
+    return as_key ? g_strconcat("; to change the scenario, write ", as_key, NULL)
+                  : all_options_text(line->command);
+}
+
+static char *refuse_option(const sim_command_line *line, guint i)
+{
+    const sim_word *word = &line->words[i], *next = i + 1 < line->n ? word + 1 : NULL;
+    const bool next_is_value = next && !next->is_option && !sim_hint_is_scenario(next->text);
+    g_autofree char *option = g_strndup(word->text, strcspn(word->text, "="));
+    g_autofree char *hint = unknown_option_hint(
+        line, option, word->value ? word->value : next_is_value ? next->text : NULL);
+    return g_strdup_printf("Unknown option %s%s (see `mip6sim help %s`)", option, hint,
+                           line->command->name);
+}
+
+/* `-seed 2` would be read as `-s eed 2`. */
+static char *refuse_single_dash(const sim_syntax *command, const sim_word *word)
+{
+    g_autofree char *name = g_strndup(word->text + 1, strcspn(word->text + 1, "="));
+    return sim_syntax_option(command, name)
+        ? g_strdup_printf("`-%s` needs two dashes: --%s", name, name) : NULL;
+}
+
+/* As in `--set load=80%`. */
+static char *refuse_bare_key(const sim_word *word)
+{
+    const char *option = word->option->long_name, *equals = strchr(word->value, '=');
+    if (!equals || (strcmp(option, "set") != 0 && strcmp(option, "vary") != 0))
+        return NULL;
+    g_autofree char *key = g_strstrip(g_strndup(word->value, (gsize)(equals - word->value)));
+    const bool has_section = strchr(key, '.') && *key != '*';
+    g_autofree char *as_key = has_section ? NULL : sim_hint_as_key(option, key, equals + 1);
+    return as_key ? g_strdup_printf("--%s: `%s` is not of the form `section.key=value`: write %s",
+                                    option, word->value, as_key) : NULL;
+}
+
+char *sim_hint_options(const sim_command_line *line)
+{
+    char *error = NULL;
+    for (guint i = 0; i < line->n && !error; i++) {
+        const sim_word *word = &line->words[i];
+        if (!word->is_option || (error = refuse_single_dash(line->command, word)) != NULL)
+            continue;
+        if (!word->option)
+            error = refuse_option(line, i);
+        else if (word->value)
+            error = refuse_bare_key(word);
+        else if (word->option->arg != G_OPTION_ARG_NONE)
+            error = g_strdup_printf("Missing argument for %s: write %s %s", word->text, word->text,
+                                    word->option->arg_description ? word->option->arg_description
+                                                                  : "NAME");
+    }
+    return error;
+}
