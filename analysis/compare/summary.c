@@ -484,14 +484,20 @@ static void put_incomplete(analysis_results *r, const char *ids, GString *out)
         g_string_append_printf(out, "%s%s\n", g_str_has_suffix(out->str, "\n\n") ? "" : "\n", text);
 }
 
-static void put_summary_notes(analysis_results *r, const char *ids, GString *out)
+/* Only the short form wraps notes, since scripts expect each on one line. */
+static void put_summary_notes(analysis_results *r, const char *ids, bool brief, GString *out)
 {
     enum { MAX_NOTES = 12 };
     g_autoptr(GPtrArray) notes = analysis_notes(r, ids);
     if (notes->len > 0)
         g_string_append(out, "\n");
-    for (guint i = 0; i < notes->len && i < MAX_NOTES; i++)
-        g_string_append_printf(out, "note: %s\n", (const char *)g_ptr_array_index(notes, i));
+    for (guint i = 0; i < notes->len && i < MAX_NOTES; i++) {
+        g_autofree char *line = g_strconcat("note: ", g_ptr_array_index(notes, i), NULL);
+        if (brief)
+            analysis_format_wrap(out, line);
+        else
+            g_string_append_printf(out, "%s\n", line);
+    }
     if (notes->len > MAX_NOTES)
         g_string_append_printf(out, "note: ... and %u more (table note)\n",
                                notes->len - MAX_NOTES);
@@ -536,7 +542,7 @@ static void summarise_text(analysis_results *r, const GPtrArray *groups,
     }
     analysis_marks_legend(out->str, out);
     put_incomplete(r, ids, out);
-    put_summary_notes(r, ids, out);
+    put_summary_notes(r, ids, style->brief, out);
     g_string_append_printf(out, "\nResults: %s, run_id %s\n", r->path, ids);
     if (style->brief)
         g_string_append(out, "--details also prints each agent, all metrics and all losses.\n");

@@ -169,7 +169,7 @@ const char *sim_hint_variant(const sim_group *group, const char *wanted, bool by
     const char *typed = is_rule ? wanted : head;
     g_autoptr(GPtrArray) near = sim_nearest_names(typed, names, SIM_NEAR_ANY);
     const char *best = near->len > 0 ? near->pdata[0] : NULL;
-    if (!by_option && g_ptr_array_find(rules, best, NULL))
+    if (best && !by_option && g_ptr_array_find(rules, best, NULL))
         return hint_text("`%s`; for %s, write `%s = %s` and `rule = %s`", typed, best,
                          group->select, variant_head(best), strchr(best, ':') + 1);
     const GPtrArray *among = near->len > 0 ? names : heads;
