@@ -171,6 +171,17 @@ determinism-quick:
 regress: $(BINARY)
 	$(Q)$(BINARY) regress
 
+# How well does `regress --quick` notice faults in the balancing code? Neither target is a part of CI.
+SEED ?= 1
+N    ?= 100
+.PHONY: mutation regress-coverage
+mutation: deps-check
+	$(Q)$(MAKE) --no-print-directory dev
+	$(Q)python3 -B tests/mutation/score.py $(BUILD) $(SEED) $(N)
+regress-coverage: deps-check
+	$(Q)$(MAKE) --no-print-directory dev
+	$(Q)python3 -B tests/mutation/coverage.py $(BUILD)
+
 # Is each published figure still what the program measures? tests/figures/list; ten minutes. T=README picks lines.
 .PHONY: figures
 figures: $(BINARY)
