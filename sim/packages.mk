@@ -7,7 +7,7 @@ deb:
 	@tests/install.sh $(PACKAGES) $(DAEMON_PACKAGES) $(DEB_PACKAGES)
 	$(Q)rm -rf $(DEB) && mkdir -p $(DEB)/mip6sim
 	$(Q)cp -r Makefile README.md LICENSE docs proto sim models analysis scenarios $(DEB)/mip6sim/
-	$(Q)cp --parents tests/install.sh $(DEB)/mip6sim/
+	$(Q)cp --parents tests/install.sh results/baselines/quick/*.txt $(DEB)/mip6sim/
 	$(Q)mv $(DEB)/mip6sim/sim/debian $(DEB)/mip6sim/
 	$(Q)sed -i 's/@VERSION@/$(VERSION)/' $(DEB)/mip6sim/debian/changelog
 	$(Q)cd $(DEB)/mip6sim && env -u MAKEFLAGS -u MAKELEVEL dpkg-buildpackage -us -uc -b $(filter -j%,$(MAKEFLAGS))

@@ -111,11 +111,17 @@ static analysis_verdict_kind weigh_metrics(analysis_policy_verdict *v)
     return testable ? ANALYSIS_VERDICT_NEUTRAL : ANALYSIS_VERDICT_UNJUDGED;
 }
 
+bool analysis_finding_is_change(const analysis_finding *f)
+{
+    return f->result->answer == ANALYSIS_CHANGED || f->result->answer == ANALYSIS_MOVED ||
+           f->result->other_settings;
+}
+
 static void decide_verdict(analysis_policy_verdict *v)
 {
     bool fails_now = false;
     ANALYSIS_EACH_IN(const analysis_finding, f, v->detected) {
-        v->changed += f->result->answer == ANALYSIS_CHANGED || f->result->answer == ANALYSIS_MOVED;
+        v->changed += analysis_finding_is_change(f);
         v->missing += f->result->unmatched > 0;
         fails_now |= f->result->ran_before;
     }

@@ -13,8 +13,8 @@
 typedef enum analysis_verdict_kind {
     ANALYSIS_VERDICT_WORSE,
     ANALYSIS_VERDICT_BETTER,
-    ANALYSIS_VERDICT_NEUTRAL,       /* runs differ, but no metric is better or worse */
-    ANALYSIS_VERDICT_UNJUDGED,      /* runs differ, and there are too few calm runs for a test */
+    ANALYSIS_VERDICT_NEUTRAL,       /* it has changed, but no metric is better or worse */
+    ANALYSIS_VERDICT_UNJUDGED,      /* it has changed, and there are too few calm runs to test */
     ANALYSIS_VERDICT_NO_BASELINE,   /* no run differs, but some have no baseline */
     ANALYSIS_VERDICT_IDENTICAL,
     ANALYSIS_VERDICT_KINDS
@@ -26,11 +26,14 @@ typedef struct analysis_finding {
     const analysis_regress_policy *result;
 } analysis_finding;
 
+/* Has the policy changed? Another default of one of its keys counts even if no run shows it. */
+bool analysis_finding_is_change(const analysis_finding *finding);
+
 typedef struct analysis_policy_verdict {
     const char *policy;
     analysis_verdict_kind kind;
     GArray *detected, *judged;      /* analysis_finding */
-    guint changed, missing;         /* scenarios in which runs differ, or lack a baseline */
+    guint changed, missing;         /* scenarios that show a change, or lack a baseline */
     guint pairs, differing;         /* judged runs, and those of them that differ */
     guint better, worse;            /* metrics of the judged scenarios */
 } analysis_policy_verdict;

@@ -127,7 +127,7 @@ static void put_changed_configurations(const analysis_policy_verdict *v, GString
     g_autoptr(GHashTable) said = g_hash_table_new(g_str_hash, g_str_equal);
     ANALYSIS_EACH_IN(const analysis_finding, f, v->detected) {
         char *sentence = f->result->other_config;
-        if (sentence && f->result->answer != ANALYSIS_IDENTICAL && g_hash_table_add(said, sentence))
+        if (sentence && analysis_finding_is_change(f) && g_hash_table_add(said, sentence))
             put_indented(out, "  ", sentence);
     }
 }

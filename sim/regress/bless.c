@@ -8,8 +8,8 @@
 
 #include "analysis/base/files.h"
 #include "analysis/base/output.h"
+#include "sim/common/code_version.h"
 #include "sim/common/say.h"
-#include "version.h"
 
 /* ---- which baselines have changed ----------------------------------------------------------- */
 
@@ -149,7 +149,7 @@ static char *log_entry_of(const sim_regress_outcome *outcome, const char *reason
     g_string_append_printf(log, "%s", time);
     if (commit)
         g_string_append_printf(log, ", commit %s", commit);
-    g_string_append_printf(log, ", code %.12s\n  Reason: %s\n", SIM_CODE_VERSION, reason);
+    g_string_append_printf(log, ", code %.12s\n  Reason: %s\n", sim_code_version, reason);
     if (outcome->form == SIM_REGRESS_QUICK)
         put_quick_changes(log, outcome, changed);
     else

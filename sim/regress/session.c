@@ -4,10 +4,10 @@
 
 #include <string.h>
 
+#include "sim/common/code_version.h"
 #include "sim/common/say.h"
 #include "sim/regress/step.h"
 #include "sim/regress/suite.h"
-#include "version.h"
 
 static const double level = 0.95;
 
@@ -127,7 +127,7 @@ static GArray *step_parts_new(void)
 static analysis_baseline *empty_baseline(const sim_regress_outcome *outcome,
                                          const sim_regress_item *item)
 {
-    return analysis_baseline_new(item->name, SIM_CODE_VERSION, form_names[outcome->form]);
+    return analysis_baseline_new(item->name, sim_code_version, form_names[outcome->form]);
 }
 
 /* A run of each of the user's policies in the first calm scenario. A policy that fails even there

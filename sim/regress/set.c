@@ -173,11 +173,11 @@ static void add_users_policy(const set_reader *s, const char *policy, const char
 }
 
 /* The policies that a scenario runs unless the user names some; g_ptr_array_unref. */
-static GPtrArray *listed_policies(const sim_regress *r, sim_regress_form form)
+static GPtrArray *listed_policies(const sim_regress *r, const char *file)
 {
     if (r->policies)
         return g_ptr_array_copy(r->policies, NULL, NULL);
-    if (form == SIM_REGRESS_QUICK)
+    if (sim_suite_has(file))
         return sim_suite_built_in();
     GPtrArray *usual = g_ptr_array_new();
     for (size_t i = 0; i < G_N_ELEMENTS(usual_policies); i++)
@@ -193,7 +193,7 @@ static void add_item_cases(const set_reader *s, const sim_regress *r)
             add_listed_policy(s, *policy);
         return;
     }
-    g_autoptr(GPtrArray) listed = listed_policies(r, s->choice->form);
+    g_autoptr(GPtrArray) listed = listed_policies(r, s->item->file);
     guint before = s->errors->len;
     for (guint i = 0; i < listed->len && s->errors->len == before; i++)
         add_listed_policy(s, g_ptr_array_index(listed, i));

@@ -27,7 +27,8 @@ static void add_unknown_name(const char *name, const GPtrArray *all, GPtrArray *
 GPtrArray *sim_suite_files(char **names, GPtrArray *errors)
 {
     g_autofree char *shipped = sim_scenarios_folder();
-    g_autofree char *folder = shipped ? g_build_filename(shipped, SIM_SUITE_NAME, NULL) : NULL;
+    g_autofree char *relative = shipped ? g_build_filename(shipped, SIM_SUITE_NAME, NULL) : NULL;
+    g_autofree char *folder = shipped ? g_canonicalize_filename(relative, NULL) : NULL;
     g_autoptr(GPtrArray) all = sim_scenarios_in(folder);
     if (all->len == 0)
         g_ptr_array_add(errors, g_error_new(SIM_CONFIG_ERROR, SIM_ERROR_CANNOT, "cannot find the "
@@ -44,6 +45,13 @@ GPtrArray *sim_suite_files(char **names, GPtrArray *errors)
             add_unknown_name(*name, all, errors);
     }
     return files;
+}
+
+bool sim_suite_has(const char *file)
+{
+    g_autoptr(GPtrArray) errors = sim_errors_new(), all = sim_suite_files(NULL, errors);
+    g_autofree char *path = g_canonicalize_filename(file, NULL);
+    return g_ptr_array_find_with_equal_func(all, path, g_str_equal, NULL);
 }
 
 bool sim_suite_is_calm(const char *file)

@@ -13,6 +13,9 @@
 
 /* Paths of the suite's scenarios with these names; names NULL: all. Errors are appended. */
 GPtrArray *sim_suite_files(char **names, GPtrArray *errors);
+/* Is this file one of the suite's scenarios? */
+bool sim_suite_has(const char *file);
+/* Is this scenario of the suite one of those on which policies are judged? */
 bool sim_suite_is_calm(const char *file);
 
 /* The labels of all built-in policies, profiles and rules; g_ptr_array_unref. */

@@ -6,11 +6,11 @@
 
 #include "analysis/base/programs.h"
 #include "models/config/config.h"
+#include "sim/common/code_version.h"
 #include "sim/policy_loader/policy_program.h"
 #include "sim/common/progress.h"
 #include "sim/common/say.h"
 #include "sim/record/series.h"
-#include "version.h"
 
 typedef enum series_origin {
     SERIES_NEW,
@@ -114,7 +114,7 @@ static char *hashes_of_policy(const char *policy, const sim_task *tasks, size_t 
 /* A command does the same job as an earlier one if it begins with the same configurations. */
 static const char *job_of(const char *policy, const char *hashes)
 {
-    g_autofree char *all = g_strjoin(" ", SIM_CODE_VERSION, policy, hashes, NULL);
+    g_autofree char *all = g_strjoin(" ", sim_code_version, policy, hashes, NULL);
     g_autofree char *sum = g_compute_checksum_for_string(G_CHECKSUM_SHA256, all, -1);
     g_autofree char *job = g_strjoin(" ", current.resumes, sum, NULL);
     return g_intern_string(job);
@@ -126,7 +126,7 @@ static void choose_series(sim_record *record, const char *policy, const char *ha
     g_autofree char *resumed =
         job && !sim_reuse_given.rerun ? sim_series_unfinished(record, job) : NULL;
     g_autofree char *reused =
-        sim_reuse_given.reuse ? sim_series_newest(record, policy, SIM_CODE_VERSION, hashes) : NULL;
+        sim_reuse_given.reuse ? sim_series_newest(record, policy, sim_code_version, hashes) : NULL;
     program_series *p = resumed ? add_series(policy, SERIES_RESUMED, resumed)
                       : reused ? add_series(policy, SERIES_REUSED, reused)
                                : add_series(policy, SERIES_NEW, invocation_name());

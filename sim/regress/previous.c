@@ -1,0 +1,52 @@
+/* See previous.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/regress/previous.h"
+
+#include <gio/gio.h>
+#include <stdbool.h>
+#include <unistd.h>
+
+#include "sim/scenario/shipped.h"
+
+/* Where the previous build belongs, whether or not it exists; may be NULL. g_free. */
+static char *previous_path(void)
+{
+    g_autofree char *own = g_file_read_link("/proc/self/exe", NULL);
+    return own ? g_strconcat(own, ".previous", NULL) : NULL;
+}
+
+char *sim_previous_build(void)
+{
+    g_autofree char *path = previous_path();
+    return path && g_file_test(path, G_FILE_TEST_IS_EXECUTABLE) ? g_steal_pointer(&path) : NULL;
+}
+
+/* The checkout in whose build directory `path` lies, or NULL. g_free. */
+static char *checkout_around(const char *path)
+{
+    g_autofree char *scenarios = sim_scenarios_folder();
+    if (!path || !scenarios)
+        return NULL;
+    g_autofree char *top = g_path_get_dirname(scenarios);
+    g_autofree char *inside = g_strconcat(top, "/", NULL);
+    g_autofree char *script = g_build_filename(top, "sim/previous.sh", NULL);
+    bool found = g_str_has_prefix(path, inside) && g_file_test(script, G_FILE_TEST_EXISTS);
+    return found ? g_steal_pointer(&top) : NULL;
+}
+
+char *sim_previous_build_or_make(void)
+{
+    char *kept = sim_previous_build();
+    g_autofree char *path = previous_path(), *top = kept ? NULL : checkout_around(path);
+    if (!top)
+        return kept;
+    g_autoptr(GSubprocessLauncher) launcher = g_subprocess_launcher_new(G_SUBPROCESS_FLAGS_NONE);
+    g_subprocess_launcher_set_cwd(launcher, top);
+    g_subprocess_launcher_setenv(launcher, "MIP6SIM_PREVIOUS", path, TRUE);
+    g_subprocess_launcher_take_stdout_fd(launcher, dup(STDERR_FILENO));
+    g_autoptr(GSubprocess) make = g_subprocess_launcher_spawn(
+        launcher, NULL, "make", "--no-print-directory", "previous-if-edited", NULL);
+    if (make)
+        g_subprocess_wait(make, NULL, NULL);
+    return sim_previous_build();
+}

@@ -1,0 +1,11 @@
+/* The previous build, which the Makefile keeps beside the program when the simulation code changes.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+/* Its path (g_free), or NULL if there is none. */
+char *sim_previous_build(void);
+/* Like sim_previous_build. But if there is none, and this program lies in a checkout whose
+ * simulation code has uncommitted changes, the last commit is built first. What the build prints
+ * goes to standard error. */
+char *sim_previous_build_or_make(void);
