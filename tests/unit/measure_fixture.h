@@ -7,7 +7,8 @@
 #include <math.h>
 #include <stdio.h>
 
-#include "models/measure/measure.h"
+#include "models/measure/measure_internal.h"
+#include "models/world.h"
 #include "net_fixture.h"
 
 #define S SIM_SECOND_NS
