@@ -32,7 +32,7 @@ static const sim_key keys[] = {
       "protect Home Test Init and Home Test in tunnel mode between node and agent, by a second "
       "pair of associations"),
     I(payload, "payload", BOOL, "off",
-      "also protect all other traffic in the tunnels between node and agent, by that second pair"),
+      "also protect the application traffic in the tunnels between node and agent with ESP"),
     I(iv, "iv-bytes", INT, "16", "size of the initialisation vector; AES-CBC has 16", 0, 32),
     I(icv, "icv-bytes", INT, "12", "size of the integrity check value; HMAC-SHA1-96 has 12", 0, 64),
     I(block, "block-bytes", INT, "16",
@@ -45,7 +45,8 @@ static const sim_key keys[] = {
     IKE(init_size, "ike-init-size", BYTES, "420 B", "size of an IKE_SA_INIT message", 52, 1232),
     IKE(auth_size, "ike-auth-size", BYTES, "300 B", "size of an IKE_AUTH message", 52, 1232),
     IKE(child_size, "ike-child-size", BYTES, "220 B",
-      "size of a CREATE_CHILD_SA message; a further pair takes two", 52, 1232),
+      "size of a CREATE_CHILD_SA message; each further pair of security associations takes a "
+      "request and a response", 52, 1232),
     IKE(cookie_size, "ike-cookie-size", BYTES, "92 B",
       "size of a response that requests a cookie", 52, 1232),
     IKE(init_ns, "ike-init-time", TIME, "2 ms",

@@ -16,7 +16,8 @@ static const char *const placements[] = { "uniform", "grid", "cells", NULL };
 
 static const sim_key static_keys[] = {
     KEY(static_config, placement, "placement", CHOICE, "uniform",
-      "uniformly at random over the area, on a grid, or round-robin over the access cells",
+      "where the nodes are: uniformly at random over the area, on a grid, or round-robin over the "
+      "access cells",
       .choices = placements),
 };
 
