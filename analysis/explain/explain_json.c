@@ -100,17 +100,24 @@ void analysis_node_story_json(const analysis_node_story *story, GString *out)
     analysis_json_close(out, "}");
 }
 
-static void put_json_agent(const analysis_agent_load *a, GString *out)
+/* A value that a sample of sessions does not represent is written as null. */
+static double unless_sampled(const analysis_agent_story *story, double value)
+{
+    return story->is_sample ? NAN : value;
+}
+
+static void put_json_agent(const analysis_agent_story *story, const analysis_agent_load *a,
+                           GString *out)
 {
     analysis_json_begin(out, 4, NULL, '{');
     analysis_json_text(out, "agent", a->name);
     analysis_json_number(out, "capacity_bps", a->capacity_bps > 0 ? a->capacity_bps : NAN);
     analysis_json_number(out, "offered_bps", a->offered_bps);
     analysis_json_number(out, "load", a->load);
-    analysis_json_number(out, "signalling", a->signalling);
-    analysis_json_number(out, "lost_messages", (double)a->lost_messages);
+    analysis_json_number(out, "signalling", unless_sampled(story, a->signalling));
+    analysis_json_number(out, "lost_messages", unless_sampled(story, (double)a->lost_messages));
     analysis_json_number(out, "queue_packets", (double)a->queue_packets);
-    analysis_json_number(out, "nodes", (double)a->nodes);
+    analysis_json_number(out, "nodes", unless_sampled(story, (double)a->nodes));
     analysis_json_number(out, "lost_packets", (double)a->lost);
     analysis_json_number(out, "advertised_percent", a->advertised);
     analysis_json_text(out, "failure", a->failure);
@@ -130,7 +137,7 @@ void analysis_agents_json(const analysis_agent_story *story, GString *out)
 {
     analysis_json_begin(out, 2, "agents", '[');
     for (guint i = 0; i < story->agents->len; i++)
-        put_json_agent(g_ptr_array_index(story->agents, i), out);
+        put_json_agent(story, g_ptr_array_index(story->agents, i), out);
     analysis_json_close(out, "]");
 }
 
@@ -145,6 +152,8 @@ void analysis_agent_story_json(const analysis_agent_story *story, GString *out)
         analysis_json_text(out, "failure", story->failure->kind);
         analysis_json_number(out, "failed_s", story->failure->began_s);
         analysis_json_number(out, "back_s", story->failure->ended_s);
+    }
+    if (story->failure && !story->is_sample) {
         analysis_json_number(out, "nodes_at_failure", (double)story->failure->nodes);
         analysis_json_number(out, "nodes_hit", (double)story->failure->hit);
         analysis_json_number(out, "outage_mean_s", story->failure->outage_s);
@@ -158,8 +167,8 @@ void analysis_agent_story_json(const analysis_agent_story *story, GString *out)
         analysis_json_number(out, "inherited_bps", story->inherited->bps);
     }
     analysis_json_text(out, "other_cause", story->other_cause);
-    analysis_json_number(out, "nodes_with_traffic", (double)story->n_nodes);
-    analysis_json_number(out, "nodes_moved", (double)story->moved);
+    analysis_json_number(out, "nodes_with_traffic", unless_sampled(story, (double)story->n_nodes));
+    analysis_json_number(out, "nodes_moved", unless_sampled(story, (double)story->moved));
     analysis_agents_json(story, out);
     analysis_json_begin(out, 2, "heaviest_nodes", '[');
     ANALYSIS_EACH(const analysis_heavy_node, n, story->nodes) {
