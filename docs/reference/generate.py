@@ -219,6 +219,24 @@ def scenarios(program: Program) -> list[str]:
             "## Mobility models", listed(program, "mobility", "model")]
 
 
+def approximations(program: Program) -> list[str]:
+    rows = ([prose(row["name"]), row["fluid"], row["sample"], row["steady_start"],
+             prose(row["help"]),
+             re.sub(r"(\[\S+\]) ([^[]*[^[ ])", r"`\1` `\2`", row["keys"] or "").replace(",", ", ")]
+            for row in json.loads(program("list", "approximations", "--json")))
+    return ["# Features and approximations",
+            "This table says which features work with each [approximation]"
+            "(../scenarios.md#approximations). A key counts if it differs from its default, and "
+            "`*` stands for all other keys of a section. A row without keys is a combination. If "
+            "several rows apply, the most restrictive one counts.",
+            table(("entry", "meaning"), [
+                ("yes", "Supported: tests compare the combination with exact runs."),
+                ("warns", "Not supported: it runs with a warning, and no command chooses it."),
+                ("ignored", "The scenario runs without the approximation, and with a warning."),
+                ("refused", "The scenario is refused.")]),
+            grid(("feature", "fluid mode", "sample", "steady start", "reason", "keys"), rows)]
+
+
 def main() -> None:
     if len(sys.argv) != 3:
         sys.exit(__doc__)
@@ -228,7 +246,8 @@ def main() -> None:
         return subprocess.check_output([binary, *arguments], cwd=TOP, encoding="utf-8")
 
     notice = "<!-- Generated from the program by `make docs`. Do not edit. -->"
-    for page in (commands, keys, metrics, loss_causes, schema, policies, scenarios):
+    for page in (commands, keys, metrics, loss_causes, schema, policies, scenarios,
+                 approximations):
         text = "\n\n".join(filter(None, [notice, *page(program)])) + "\n"
         (directory / f"{page.__name__.replace('_', '-')}.md").write_text(text, encoding="utf-8")
 
