@@ -7,6 +7,7 @@
 #include "models/config/demand.h"
 #include "models/config/server.h"
 #include "models/config/support.h"
+#include "models/config/support_conditions.h"
 
 static const mip6_ha_tuning *start_tuning(const model_settings *s)
 {
@@ -96,7 +97,9 @@ static bool start_is_rush(const model_settings *s)
     const double length_ns = (double)(is_permanent ? MODEL_PERMANENT_NS : nodes->session_ns);
     const double window_ns = (double)nodes->start_window_ns;
     const double warm_up_ns = (double)s->scenario->warm_up_ns;
-    if (s->n_agents < 2 || (!is_permanent && warm_up_ns >= length_ns) || !start_herds(s))
+    /* The nodes of a trace enter when the trace says so. */
+    if (s->n_agents < 2 || model_has_trace(s) || (!is_permanent && warm_up_ns >= length_ns) ||
+        !start_herds(s))
         return false;
     const double excess_ns = (double)model_start_report_lag_ns(s) * start_relative_demand(s);
     if (is_permanent && !s->policy_class->policy->look)

@@ -9,6 +9,7 @@
 #include "models/config/config_nodes.h"
 #include "models/config/config_sites.h"
 #include "models/config/config_system.h"
+#include "models/config/demand.h"
 #include "models/config/server.h"
 #include "models/config/start.h"
 #include "models/mobility/mobility.h"
@@ -56,6 +57,31 @@ bool model_has_tiny_buffer(const model_settings *s)
     for (uint32_t i = 0; i < s->n_agents; i++)
         any |= is_tiny_buffer(s->agents[i].own.queue_packets, s->agents[i].own.queue_bytes, bytes);
     return any;
+}
+
+/* Does the agent's full buffer take more than a second to drain? */
+static bool has_deep_buffer(const model_settings *s, const model_home_agent_config *agent)
+{
+    const sim_section *first = model_settings_traffic(s, 0);
+    const model_traffic_settings *traffic = first->base;
+    const double per_s = model_settings_served(s, agent, traffic);
+    return (agent->queue_packets == 0 || (double)agent->queue_packets > per_s) &&
+           (agent->queue_bytes == 0 ||
+            (double)agent->queue_bytes > per_s * (double)traffic->packet_bytes);
+}
+
+bool model_has_critical_deep_queue(const model_settings *s)
+{
+    static const double MARGIN = 0.04;
+    bool is_deep = false;
+    for (uint32_t i = 0; i < s->n_agents; i++)
+        is_deep |= has_deep_buffer(s, &s->agents[i].own);
+    /* Estimating the demand of a trace would mean reading it for every query. */
+    model_demands *demands = is_deep && !model_has_trace(s) ? model_demands_new(s) : NULL;
+    model_demand least, most;
+    const bool is_known = demands && model_demand_range(demands, &least, &most);
+    model_demands_free(demands);
+    return is_known && fabs(most.load - 1) < MARGIN;
 }
 
 bool model_has_too_many_peers(const model_settings *s)
@@ -135,6 +161,11 @@ bool model_has_trace(const model_settings *s)
     for (uint32_t i = 0; i < s->n_classes; i++)
         any |= is_trace_section(s->classes[i].section);
     return any;
+}
+
+bool model_has_brief_sessions(const model_settings *s)
+{
+    return s->mobile_nodes->session_ns > 0 && s->mobile_nodes->session_ns < 10 * SIM_SECOND_NS;
 }
 
 bool model_has_silent_departures(const model_settings *s)

@@ -7,6 +7,7 @@
 
 /* Agents and links. */
 bool model_has_tiny_buffer(const model_settings *s);
+bool model_has_critical_deep_queue(const model_settings *s);
 bool model_has_too_many_peers(const model_settings *s);
 bool model_has_heavy_signalling(const model_settings *s);
 bool model_has_unprotected_start(const model_settings *s);
@@ -17,6 +18,7 @@ bool model_has_slow_reports(const model_settings *s);
 /* Nodes. */
 bool model_has_classes(const model_settings *s);
 bool model_has_trace(const model_settings *s);
+bool model_has_brief_sessions(const model_settings *s);
 bool model_has_silent_departures(const model_settings *s);
 bool model_has_travel_between_sites(const model_settings *s);
 

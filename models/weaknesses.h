@@ -1,0 +1,21 @@
+/* Conditions under which an approximation is known to err, and which only a run reveals. Those that
+ * the scenario reveals are in models/config/support_table.c. hazards.c passes its events on.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "models/hosts/places.h"
+
+/* Counts of the time after the warm-up. Initialise to 0. */
+typedef struct model_weaknesses {
+    uint64_t updates;               /* Binding Updates that agents have received */
+    uint64_t dropped_updates, dropped_acknowledgements;     /* by full queues, as below */
+    uint64_t dropped_redundancy;    /* VRRP advertisements, and messages between peers */
+    uint64_t dropped_at_agents, dropped_at_links;           /* packets of flows */
+} model_weaknesses;
+
+void model_weaknesses_lost(model_weaknesses *counts, const sim_packet *packet, unsigned cause);
+/* Calls `line` with a note that begins with MODEL_UNRELIABLE for each condition that was met. The
+ * notes have no numbers, so that replications print them once. */
+void model_weaknesses_notes(const model_weaknesses *counts, const model_places *places,
+                            void (*line)(void *user, const char *text), void *user);
