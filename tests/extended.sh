@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.." || exit 3
 # Each step names its own build, and each make uses all processors.
 unset MAKEFLAGS MAKELEVEL T QUICK BUILD
 DEV=${DEV:-}
-steps=(lint sanitizers releases reference regress broken fuzz metrics deb conda)
+steps=(lint sanitizers releases reference approximations regress broken fuzz metrics deb conda)
 
 # ---- the steps: each is a function, which ends at its first failing command -----------------------
 
@@ -31,6 +31,12 @@ step_reference() {
         DRAWS=4 as_checked scenario T=long/$test || failed=1
     done
     return $failed
+}
+
+# The features of operators, with few replications; `make approximations` runs all cells.
+step_approximations() {
+    as_checked all
+    tests/validation/approximations.py "$program" --operators --most 12
 }
 
 step_regress() { as_checked regress; }

@@ -127,6 +127,11 @@ validate-fast: $(BINARY) $(VALIDATE)
 	@mkdir -p $(BUILD)/validation
 	$(Q)$(VALIDATE) --fast $(BINARY) $(BUILD)/validation
 
+# Fluid mode, samples and steady starts against exact runs, by feature. ONLY=regex picks cells; SEED=2 other runs.
+.PHONY: approximations
+approximations: $(BINARY)
+	$(Q)tests/validation/approximations.py $(BINARY) --only '$(ONLY)' --seed $(or $(SEED),1)
+
 # Message charts: what each scenario of tests/trace must say on the wire, line by line.
 .PHONY: trace
 trace: $(BINARY)
