@@ -21,6 +21,18 @@ known 'small town*' small-town
 for load in '50 %' '80 %*' '90 %' '100 %' '120 %'; do
     known "quickstart, $load" quickstart "traffic.load=${load%\*}" 'scenario.duration=10 min'
 done
+# One minute only, so the registrations at the start still have an effect.
+new 'quick start of the README*' quickstart 'traffic.load=80 %'
+
+# ---- an agent that is empty for a reason, and one that is empty beside many full ones -----------
+new 'repeated crash, 20 %*' paper/base 'scenario.duration=800 s' home-agents.count=4 \
+    'home-agents.queue-limit=100 packets' 'home-agent ha1.fail=70 s, 330 s, 590 s' \
+    'home-agent ha1.recover=230 s, 490 s, 750 s' mobile-nodes.count=80 mobility.model=static \
+    'traffic.load=20 %'
+new 'one of 40 agents joins, 97 %' paper/base 'scenario.duration=100 s' 'scenario.warm-up=70 s' \
+    home-agents.count=40 'home-agents.capacity=100 Mbit/s' 'home-agents.queue-limit=500 packets' \
+    home-agents.signalling-priority=on 'home-agent ha39.join=40 s' mobile-nodes.count=2400 \
+    mobility.model=static 'traffic.load=97 %' 'traffic.step=4 s'
 
 # ---- the draft's claim: nodes always on the move ------------------------------------------------
 ten=(home-agents.count=10 mobile-nodes.count=200)
