@@ -4,6 +4,10 @@ It has no packets, queues or messages. A session is a constant rate, and an anch
 exceeds its capacity. reference.py compares mip6sim with it. Times are seconds, rates Mbit/s.
 Keep it independent of the C code: a behaviour goes into docs/ or proto/PROTOCOL.md first.
 
+The chooser is an ideal SMF, and does not follow the specification of mip6sim's estimates, whose
+faults it would share. It counts sessions exactly, and knows every anchor's load, its own included,
+only from the last report.
+
 SPDX-License-Identifier: GPL-3.0-or-later
 """
 import heapq
@@ -87,20 +91,11 @@ class Session:
 
 @dataclass
 class View:
-    """What one anchor knows of another: its last report, and what has happened since."""
+    """An anchor's last report, as a chooser holds it."""
     load: float = 0
     sessions: int = 0
-    estimate: float = 0         # of its sessions at the time `at`
-    at: float = 0
-    reported_at: float = 0
-    sent: int = 0               # sessions sent there since the report
-    blamed: bool = False        # a session has reported that it refused or was silent
-
-    def excess(self) -> int:
-        """Load above the limit in steps of 5 %, with the sessions that came and went since."""
-        each = self.load / self.sessions if self.sessions else 0
-        limit = max(SPILL, 1 - RESERVE * math.sqrt(each))
-        return max(0, math.ceil((each * self.estimate - limit) / 0.05))
+    average_sessions: float = 0     # those that have caused the load
+    blamed: bool = False            # a session has reported that the anchor was silent
 
 
 @dataclass(eq=False)
@@ -112,20 +107,24 @@ class State:
     leaving: bool = False
     rate: float = 0
     far_rate: float = 0
-    average: float = 0
+    average: float = 0          # of the load, over TAU
+    average_sessions: float = 0
     known_until: float = 0      # the others forget it then, unless it reports again
     reports: int = 0            # since it booted
     last_report: float = -math.inf
     next_report: float = math.inf
-    views: dict["State", View] = field(default_factory=dict)
-    # The ratio of these weighted sums is the measured rate at which sessions end.
-    ended: float = 0
-    session_seconds: float = 0
+    views: dict["State", View] = field(default_factory=dict)        # its own report, too
     turn: int = 0               # of round-robin: the index of the anchor that is next
 
     def accepts(self) -> bool:
         limit = self.spec.max_bindings or math.inf
         return self.up and not self.leaving and len(self.sessions) < limit
+
+
+def excess(load: float, view: View) -> int:
+    """The load above an anchor's spill-over threshold, in steps of 5 %."""
+    each = view.load / view.sessions if view.sessions else 0
+    return max(0, math.ceil((load - max(SPILL, 1 - RESERVE * math.sqrt(each))) / 0.05))
 
 
 class Model:
@@ -148,20 +147,24 @@ class Model:
     def draw(self, anchors: list[State]) -> State:
         return self.rng.choices(anchors, [a.spec.capacity for a in anchors])[0]
 
+    def count(self, anchor: State, view: View) -> int:
+        """A chooser counts sessions exactly, but does not know that a crash has ended them."""
+        return len(anchor.sessions) if anchor.up else view.sessions
+
     def available(self, chooser: State) -> dict[State, View]:
-        """The anchors that the chooser takes for neither full nor down, with its estimates."""
-        found = {}
-        end_rate = max(chooser.ended, 0) / (chooser.session_seconds or math.inf)
-        for a in self.anchors:
-            if a is chooser:
-                if a.accepts():
-                    found[a] = View(a.average, len(a.sessions), len(a.sessions))
-            elif view := chooser.views.get(a):
-                view.estimate *= math.exp((view.at - self.now) * end_rate)
-                view.at = self.now
-                if not view.blamed and view.estimate + 1 <= (a.spec.max_bindings or math.inf):
-                    found[a] = view
-        return found
+        """The anchors that are not full, and that the chooser does not take for down."""
+        return {a: view for a in self.anchors
+                if (view := chooser.views.get(a)) and not view.blamed
+                and self.count(a, view) < (a.spec.max_bindings or math.inf)}
+
+    def projected_loads(self, chooser: State) -> dict[State, float]:
+        """The reported loads, corrected by the mean rate for each session that they lack."""
+        views = chooser.views
+        sessions = sum(view.average_sessions for view in views.values())
+        rate = sum(view.load * a.spec.capacity for a, view in views.items()) / (sessions or 1)
+        rate = rate or 1e-6     # before there is traffic, the numbers of sessions decide
+        return {a: view.load + rate * (self.count(a, view) - view.average_sessions)
+                / a.spec.capacity for a, view in views.items()}
 
     def apply_rule(self, chooser: State, session: Session, views: dict[State, View]) -> State:
         rule, rng, known = self.s.rule, self.rng, list(views)
@@ -176,25 +179,21 @@ class Model:
             one = self.draw(known)
             other = self.draw([a for a in known if a is not one] or known)
             return other if views[other].load < views[one].load else one
+        loads = self.projected_loads(chooser) if rule == "nearest-with-room" else {}
         keys: dict[str, Callable[[State], tuple[float, ...]]] = {
             "random": lambda a: (),
-            "least-sessions": lambda a: (views[a].estimate / a.spec.capacity,),
+            "least-sessions": lambda a: (self.count(a, views[a]) / a.spec.capacity,),
             "least-load": lambda a: (views[a].load,),
             "nearest": lambda a: (self.distance(session, a), views[a].load),
             "nearest-with-room":
-                lambda a: (views[a].excess(), self.distance(session, a), views[a].load)}
+                lambda a: (excess(loads[a], views[a]), self.distance(session, a), loads[a])}
         ranks = [keys[rule](a) for a in known]
         best = min(ranks)
         return rng.choice([a for a, rank in zip(known, ranks) if rank == best])
 
     def choose(self, chooser: State, session: Session) -> Optional[State]:
         views = self.available(chooser)
-        if not views:
-            return None
-        anchor = self.apply_rule(chooser, session, views)
-        views[anchor].estimate += 1
-        views[anchor].sent += 1
-        return anchor
+        return self.apply_rule(chooser, session, views) if views else None
 
     def bind(self, session: Session, anchor: Optional[State]) -> None:
         for a, sign in (session.anchor, -1), (anchor, 1):
@@ -241,7 +240,7 @@ class Model:
             self.at(self.now + FIRST_TIMEOUT, self.send, session, anchor, receive, True)
 
     def redirect(self, session: Session, chooser: State) -> None:
-        if session.failed in chooser.views:
+        if session.failed in chooser.views and not session.failed.up:
             chooser.views[session.failed].blamed = True
         self.send(session, self.choose(chooser, session) or chooser, self.admit)
 
@@ -283,18 +282,11 @@ class Model:
     def report(self, anchor: State) -> None:
         if self.now != anchor.next_report or not anchor.up or anchor.leaving:
             return
-        count = len(anchor.sessions)
-        weight = math.exp(self.now / (10 + 3 * self.s.report))      # older reports count less
         for other in self.anchors:
-            if other is anchor:
-                continue
-            if old := other.views.get(anchor):
-                other.ended += weight * (old.sessions + old.sent - count)
-                seconds = self.now - old.reported_at
-                other.session_seconds += weight * seconds * (old.sessions + count) / 2
-            else:
+            if anchor not in other.views:
                 self.solicit(other)
-            other.views[anchor] = View(anchor.average, count, count, self.now, self.now)
+            other.views[anchor] = View(anchor.average, len(anchor.sessions),
+                                       anchor.average_sessions)
         anchor.reports += 1
         anchor.last_report, anchor.next_report = self.now, math.inf
         anchor.known_until = self.now + 9 * self.s.report
@@ -313,8 +305,8 @@ class Model:
     def boot(self, anchor: State) -> None:
         anchor.up, anchor.leaving, anchor.average = True, False, 0
         anchor.reports, anchor.last_report, anchor.next_report = 0, -math.inf, math.inf
-        anchor.ended = anchor.session_seconds = 0
-        anchor.views.clear()
+        anchor.average_sessions = 0
+        anchor.views = {anchor: View()}
         for a in self.anchors:
             self.solicit(a)
 
@@ -367,6 +359,7 @@ class Model:
                     action(*arguments)
                 for a in self.anchors:
                     a.average += (max(a.rate / a.spec.capacity, 0) - a.average) * TICK / TAU
+                    a.average_sessions += (len(a.sessions) - a.average_sessions) * TICK / TAU
                 if second < self.s.warm_up:
                     continue
                 for i, a in enumerate(self.anchors):

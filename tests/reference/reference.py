@@ -163,7 +163,14 @@ def figures(s: Scenario, out: Outcome) -> Figures:
     return found
 
 
-def disagreements(ours: list[Figures], model: list[Figures], every: bool) -> Iterator[str]:
+def unknown_vacancies(s: Scenario) -> float:
+    """The share of an anchor's sessions that end between two reports. mip6sim learns of these
+    vacancies late, so it fills an anchor with max-bindings less than the model does."""
+    return 2 * s.report / s.length if s.length and s.anchors[0].max_bindings else 0
+
+
+def disagreements(s: Scenario, ours: list[Figures], model: list[Figures],
+                  every: bool) -> Iterator[str]:
     """Of each kind of figure the worst disagreement, or `every` one."""
     found = []
     for kind, what in model[0]:
@@ -173,6 +180,8 @@ def disagreements(ours: list[Figures], model: list[Figures], every: bool) -> Ite
         variance_a, variance_b = statistics.variance(a), statistics.variance(b)
         error = math.sqrt(max(variance_a, variance_b) / len(a) + variance_b / len(b))
         absolute, relative = TOLERANCE[kind]
+        if kind in ("sessions", "load") and not what.startswith(" of all"):
+            relative += unknown_vacancies(s)
         excess = abs(mean_a - mean_b) / max(SIGMAS * error, absolute + relative * mean_b)
         if excess > 1:
             found.append((excess, kind, f"{kind}{what} is {mean_a:.3g}, in the model {mean_b:.3g} "
@@ -212,7 +221,7 @@ def main() -> int:
         else:
             s, runs = simulate(options.program, s, file, options.seed)
         model = [figures(s, Model(s, seed).run()) for seed in seeds[RUNS:]]
-        for line in disagreements([figures(s, out) for out in runs], model, options.all):
+        for line in disagreements(s, [figures(s, out) for out in runs], model, options.all):
             print(f"{file} ({describe(s)}): {line}", flush=True)
             failed = True
     return int(failed)
