@@ -20,7 +20,7 @@ $(cat "$here/paper.css")
 <body>
 <h1>Does balancing home agents “reduce the traffic delay substantially and the buffer
 requirements”?</h1>
-<p class="dim">The claim of draft-deng-mip6-ha-loadbalance and of its authors' paper of 2003, tested
+<p class="dim">The claim of the paper of 2003 behind draft-deng-mip6-ha-loadbalance, tested
 against static DHAAD by mip6sim on $(q 'select sum(runs) from origin') runs.</p>
 <nav class="dim"><a href="#judged">Method</a><a href="#kinds">Traffic</a><a
 href="#downloads">Downloads</a><a
