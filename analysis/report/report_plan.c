@@ -55,9 +55,14 @@ GArray *analysis_plan_points(analysis_results *results)
 {
     GArray *points = g_array_new(FALSE, FALSE, sizeof(analysis_plan_point));
     g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
-        "SELECT policy, value, down, satisfied, group_concat(run_id), count(*), year, at_limit,"
-        " agents, capacity_bps, nodes, offered_load FROM plan_run p JOIN run USING (run_id)"
-        " GROUP BY year, policy, value ORDER BY min(p.rowid)");
+        "WITH p AS (SELECT *, 0 AS crash, rowid AS place FROM plan_run%s)"
+        " SELECT policy, value, down, satisfied, group_concat(run_id), count(*), year, at_limit,"
+        " agents, capacity_bps, nodes, offered_load, crash FROM p JOIN run USING (run_id)"
+        " GROUP BY year, policy, crash, value"
+        " ORDER BY year, (SELECT min(q.rowid) FROM plan_run q JOIN run r USING (run_id)"
+        "  WHERE r.policy = run.policy), crash, min(place)",
+        analysis_has_table(results, "plan_crash_run")
+            ? " UNION ALL SELECT *, 1, rowid FROM plan_crash_run" : "");
     while (analysis_row(results, s)) {
         const analysis_plan_point point = {
             .policy = text_or_empty(s, 0), .value = text_or_empty(s, 1),
@@ -65,7 +70,8 @@ GArray *analysis_plan_points(analysis_results *results)
             .runs.ids = (char *)text_or_empty(s, 4), .n_runs = sqlite3_column_int(s, 5),
             .year = sqlite3_column_int(s, 6), .at_limit = sqlite3_column_int(s, 7) != 0,
             .agents = real_or_nan(s, 8), .capacity_bps = real_or_nan(s, 9),
-            .nodes = real_or_nan(s, 10), .load = real_or_nan(s, 11)};
+            .nodes = real_or_nan(s, 10), .load = real_or_nan(s, 11),
+            .is_crash = sqlite3_column_int(s, 12) != 0};
         g_array_append_val(points, point);
     }
     return points;
@@ -114,7 +120,7 @@ static void put_plan_answer(analysis_page *page, bool with_details)
                       "</span></p>\n<h2 id=\"answer\">Answer</h2>\n<div class=\"verdict\">\n",
                       plain, question);
     put_plan_sentences(page, with_details ? "'answer', 'detail'" : "'answer'");
-    put_plan_sentences(page, "'headroom'");
+    put_plan_sentences(page, "'warning', 'headroom'");
     if (analysis_any(page->results, "SELECT 1 FROM plan_text WHERE text LIKE '%%probably%%'"))
         analysis_page_put(page, "<p class=\"dim\"><q>Probably</q>: not significant at 95 %% "
                           "confidence; more replications could change this.</p>\n");
@@ -165,12 +171,13 @@ static void put_plan_points(analysis_page *page)
     g_autoptr(GArray) points = analysis_plan_points(page->results);
     g_autofree char *text = analysis_plan_text(page->results, "requirement");
     analysis_requirement *r = analysis_requirement_parse(text, NULL);
-    const char *metric = r && strcmp(r->metric, "loss_ratio") != 0 ? r->metric : NULL;
+    const char *const shown_anyway[] = {"loss_ratio", "busiest_load", NULL};
+    const char *metric = r && !g_strv_contains(shown_anyway, r->metric) ? r->metric : NULL;
     const bool grows = analysis_any(page->results, "SELECT 1 FROM plan_run WHERE year > 0");
     analysis_page_put(page, "<h2 id=\"tried\">Values tried</h2>\n<div class=\"scroll\"><table>\n"
-                      "<thead><tr><th>policy</th><th>value</th><th>satisfied</th><th>down</th>"
+                      "<thead><tr><th>policy</th><th>value</th><th>satisfied</th><th>failure</th>"
                       "<th>agents in service</th><th>capacity</th><th>nodes</th>"
-                      "<th>peak offered load</th><th>runs</th><th>loss</th>");
+                      "<th>peak offered load</th><th>busiest agent</th><th>runs</th><th>loss</th>");
     if (metric)
         analysis_page_put(page, "<th>%s</th>",
                           analysis_metric_label(analysis_metric_row_find(metric)));
@@ -179,11 +186,14 @@ static void put_plan_points(analysis_page *page)
         analysis_page_put(page, "<tr class=\"%s\"><th>%s%s</th><td>%s</td><td>%s</td><td>%s</td>",
                           p->at_limit ? "limit" : "", p->policy,
                           grows ? analysis_print(", year %d", p->year) : "", p->value, p->satisfied,
-                          *p->down ? p->down : "–");
+                          !*p->down ? "–" : analysis_print("%s %s", p->down,
+                                                           p->is_crash ? "crashed" : "down"));
         put_plan_cell(page, ANALYSIS_PLAIN, p->agents);
         put_plan_cell(page, ANALYSIS_RATE, p->capacity_bps);
         put_plan_cell(page, ANALYSIS_PLAIN, round(p->nodes));
         put_plan_cell(page, ANALYSIS_SHARE, p->load);
+        const analysis_sample busiest = analysis_metric(page->results, &p->runs, "busiest_load");
+        put_plan_cell(page, ANALYSIS_SHARE, busiest.n > 0 ? busiest.mean : NAN);
         put_plan_cell(page, ANALYSIS_PLAIN, p->n_runs);
         put_plan_mean(page, p, "loss_ratio");
         if (metric)

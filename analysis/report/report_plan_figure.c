@@ -13,7 +13,8 @@ typedef struct plan_chart {
     GPtrArray *values;          /* distinct values of the key, ascending; borrowed */
     const analysis_requirement *requirement;
     char *key_words;
-    bool grows;
+    int year;                   /* the one that is shown, which is the last */
+    bool has_crashes;
     bool numeric;               /* values are placed by their size rather than in equal steps */
     double factor;              /* of the metric, for the unit of its axis */
     double most;                /* largest y so far */
@@ -43,22 +44,22 @@ static bool is_satisfactory(const analysis_plan_point *point)
     return strcmp(point->satisfied, "yes") == 0 || strcmp(point->satisfied, "probably") == 0;
 }
 
-/* With growth, only the limit of each year is drawn. */
 static bool is_charted(const plan_chart *c, const analysis_plan_point *point)
 {
-    return !c->grows || (point->at_limit && is_satisfactory(point));
+    return point->year == c->year;
 }
 
 static void survey_points(plan_chart *c)
 {
     ANALYSIS_EACH_IN(const analysis_plan_point, point, c->points)
-        c->grows = c->grows || point->year > 0;
+        c->year = MAX(c->year, point->year);
     ANALYSIS_EACH_IN(const analysis_plan_point, point, c->points) {
         if (!is_charted(c, point))
             continue;
         add_distinct(c->policies, point->policy);
         add_distinct(c->values, point->value);
         c->numeric = c->numeric && !isnan(value_number(point->value));
+        c->has_crashes = c->has_crashes || point->is_crash;
     }
     g_ptr_array_sort(c->values, by_value_number);
 }
@@ -71,15 +72,15 @@ static double value_position(const plan_chart *c, const char *value)
 }
 
 /* Put a tic at each value, unless its label would run into the one before. */
-static void put_value_axis(analysis_plot *p, const plan_chart *c, char axis)
+static void put_value_axis(analysis_plot *p, const plan_chart *c)
 {
     const double low = value_position(c, c->values->pdata[0]);
     const double high = value_position(c, c->values->pdata[c->values->len - 1]);
     const double span = high > low ? high - low : fmax(fabs(high), 1);
     g_autofree char *label = analysis_plot_quote(c->key_words);
-    analysis_plot_add(p, "set %clabel %s noenhanced; set %crange [%.9g:%.9g]", axis, label, axis,
+    analysis_plot_add(p, "set xlabel %s noenhanced; set xrange [%.9g:%.9g]", label,
                       low - 0.08 * span, high + 0.08 * span);
-    g_string_append_printf(p->script, "set %ctics (", axis);
+    g_string_append(p->script, "set xtics (");
     double free_from = -INFINITY;
     ANALYSIS_EACH(const char, value, c->values) {
         const double at = value_position(c, value);
@@ -87,29 +88,39 @@ static void put_value_axis(analysis_plot *p, const plan_chart *c, char axis)
         if (at < free_from)
             continue;
         g_string_append_printf(p->script, "%s%s %.9g", isinf(free_from) ? "" : ", ", tic, at);
-        free_from = at + span * (axis == 'y' ? 0.1 : 0.016 * (double)(strlen(value) + 1));
+        free_from = at + span * 0.016 * (double)(strlen(value) + 1);
     }
     g_string_append(p->script, ") noenhanced\n");
 }
 
-static void put_policy_block(analysis_plot *p, plan_chart *c, const char *policy)
+/* Does the policy have a search after a crash? Then that search gives the answer. */
+static bool has_crash_points(const plan_chart *c, const char *policy)
 {
-    analysis_plot_block(p, policy, "x y low high at_limit");
+    ANALYSIS_EACH_IN(const analysis_plan_point, point, c->points)
+        if (is_charted(c, point) && point->is_crash && strcmp(point->policy, policy) == 0)
+            return true;
+    return false;
+}
+
+/* One line of a policy: its results after a crash, or its others. */
+static void put_policy_block(analysis_plot *p, plan_chart *c, const char *policy, bool is_crash)
+{
+    const bool decides = is_crash == has_crash_points(c, policy);
+    analysis_plot_block(p, analysis_print("%s%s", policy, is_crash ? ", crash" : ""),
+                        "x y low high at_limit");
     ANALYSIS_EACH_IN(const analysis_plan_point, point, c->points) {
-        if (strcmp(point->policy, policy) != 0 || !is_charted(c, point))
+        if (strcmp(point->policy, policy) != 0 || !is_charted(c, point) ||
+            point->is_crash != is_crash)
             continue;
         const double place = value_position(c, point->value);
-        if (c->grows) {
-            analysis_plot_numbers(p, (double[]){point->year, place, NAN, NAN, 0}, 5);
-            continue;
-        }
         const analysis_sample y = analysis_metric(p->results, &point->runs, c->requirement->metric);
         const analysis_interval k = analysis_plot_interval(&y);
         if (y.n == 0)
             continue;
         analysis_plot_numbers(p, (double[]){place, c->factor * y.mean, c->factor * k.low,
                                             c->factor * k.high,
-                                            point->at_limit && is_satisfactory(point)}, 5);
+                                            decides && point->at_limit && is_satisfactory(point)},
+                              5);
         c->most = fmax(c->most, c->factor * fmax(y.mean, k.high));
     }
 }
@@ -123,36 +134,50 @@ static void put_metric_axis(analysis_plot *p, const plan_chart *c, const char *l
     double top = fmax(c->most, limit), least = INFINITY;
     ANALYSIS_EACH_IN(const analysis_plan_point, point, c->points) {
         const analysis_sample y = analysis_metric(p->results, &point->runs, c->requirement->metric);
-        if (y.n > 0 && c->factor * y.mean > limit)
+        if (is_charted(c, point) && y.n > 0 && c->factor * y.mean > limit)
             least = fmin(least, c->factor * y.mean);
     }
     top = fmin(top, fmax(FARTHEST * limit, 1.5 * least));
     g_autofree char *quoted = analysis_plot_quote(label);
     analysis_plot_add(p, "set ylabel %s noenhanced; set clip two; set yrange [%.9g:%.9g]", quoted,
                       -0.04 * top, analysis_plot_top(top));
-    analysis_plot_note(p, "Means over replications%s. Dashed line: the requirement. Ring: the "
-                       "answer", top < c->most ? "; larger ones are off the scale" : "");
+    analysis_plot_note(p, "%s over replications%s. Dashed line: the requirement. Ring: the "
+                       "answer%s",
+                       c->year > 0 ? analysis_print("Year %d: means", c->year) : "Means",
+                       top < c->most ? "; larger ones are off the scale" : "",
+                       c->has_crashes ? ". Solid: after a crash. Dotted: planned outage" : "");
+}
+
+/* title: quoted, or NULL for none. */
+static void put_plan_line(analysis_plot *p, guint block, guint policy, const char *colour,
+                          bool is_dotted, const char *title)
+{
+    g_string_append_printf(p->script, "%s index %u using 1:2 with linespoints %s pt %d lc rgb '%s' "
+                           "%s%s noenhanced, \\\n     ", p->file, block,
+                           is_dotted ? "dt 3 lw 1.5 ps 0.5" : "lw 2 ps 0.9",
+                           analysis_plot_point((int)policy), colour, title ? "title " : "title ''",
+                           title ? title : "");
+    g_string_append_printf(p->script, "%s index %u using 1:3:(0):($4 - $3) with "
+                           ANALYSIS_PLOT_WHISKER " lc rgb '%s' notitle, \\\n     ", p->file, block,
+                           colour);
+    g_string_append_printf(p->script, "%s index %u using 1:($5 > 0 ? $2 : NaN) with points pt 6 "
+                           "ps 2.2 lw 1.5 lc rgb '%s' notitle, \\\n     ", p->file, block, colour);
 }
 
 static void put_plan_lines(analysis_plot *p, const plan_chart *c)
 {
     g_string_append(p->script, "plot ");
-    for (guint i = 0; i < c->policies->len; i++) {
-        g_autofree char *name = analysis_plot_quote(c->policies->pdata[i]);
-        const char *colour = analysis_plot_policy_colour(p, c->policies->pdata[i]);
-        g_string_append_printf(p->script, "%s%s index %u using 1:2 with linespoints lw 2 pt %d "
-                               "ps 0.9 lc rgb '%s' title %s noenhanced", i ? ", \\\n     " : "",
-                               p->file, i, analysis_plot_point((int)i), colour, name);
-        g_string_append_printf(p->script, ", \\\n     %s index %u using 1:3:(0):($4 - $3) with "
-                               ANALYSIS_PLOT_WHISKER " lc rgb '%s' notitle", p->file, i, colour);
-        g_string_append_printf(p->script, ", \\\n     %s index %u using 1:($5 > 0 ? $2 : NaN) "
-                               "with points pt 6 ps 2.2 lw 1.5 lc rgb '%s' notitle",
-                               p->file, i, colour);
+    for (guint i = 0, block = 0; i < c->policies->len; i++) {
+        const char *policy = c->policies->pdata[i];
+        const char *colour = analysis_plot_policy_colour(p, policy);
+        g_autofree char *name = analysis_plot_quote(policy);
+        const bool crashes = has_crash_points(c, policy);
+        put_plan_line(p, block++, i, colour, c->has_crashes, crashes ? NULL : name);
+        if (crashes)
+            put_plan_line(p, block++, i, colour, false, name);
     }
-    if (!c->grows)
-        g_string_append_printf(p->script, ", \\\n     %.9g with lines dt 2 lw 1.5 lc rgb '#555555' "
-                               "notitle", c->factor * c->requirement->value);
-    g_string_append_c(p->script, '\n');
+    g_string_append_printf(p->script, "%.9g with lines dt 2 lw 1.5 lc rgb '#555555' notitle\n",
+                           c->factor * c->requirement->value);
 }
 
 static void draw_plan_chart(analysis_plot *p, plan_chart *c)
@@ -161,19 +186,15 @@ static void draw_plan_chart(analysis_plot *p, plan_chart *c)
     g_autofree char *label = row->name ? analysis_metric_axis(row, &c->factor)
                                        : g_strdup(c->requirement->metric);
     g_ptr_array_set_size(c->policies, (gint)MIN(c->policies->len, ANALYSIS_MOST_LINES));
-    ANALYSIS_EACH(const char, policy, c->policies)
-        put_policy_block(p, c, policy);
-    analysis_plot_legend(p, (char *const *)c->policies->pdata, (int)c->policies->len);
-    analysis_plot_panel(p, p->left + (c->grows ? 40 : 0), p->width - 20, p->top, 230);
-    put_value_axis(p, c, c->grows ? 'y' : 'x');
-    if (c->grows) {
-        const int last = g_array_index(c->points, analysis_plan_point, c->points->len - 1).year;
-        analysis_plot_add(p, "set xlabel 'year'; set xrange [-0.2:%d.2]; set xtics %d", last,
-                          1 + last / 15);
-        analysis_plot_note(p, "The value at the limit in each year that has one");
-    } else {
-        put_metric_axis(p, c, label);
+    ANALYSIS_EACH(const char, policy, c->policies) {
+        put_policy_block(p, c, policy, false);
+        if (has_crash_points(c, policy))
+            put_policy_block(p, c, policy, true);
     }
+    analysis_plot_legend(p, (char *const *)c->policies->pdata, (int)c->policies->len);
+    analysis_plot_panel(p, p->left, p->width - 20, p->top, 230);
+    put_value_axis(p, c);
+    put_metric_axis(p, c, label);
     put_plan_lines(p, c);
 }
 
@@ -191,7 +212,7 @@ static void draw_plan(analysis_plot *p)
     if (requirement && values->len > 0)
         draw_plan_chart(p, &c);
     else
-        analysis_plot_nothing(p, "no value is satisfactory in any year");
+        analysis_plot_nothing(p, "the plan has no values");
     if (requirement)
         analysis_requirement_free(requirement);
 }

@@ -9,11 +9,6 @@
 #include "models/config/support.h"
 #include "sim/engine/random.h"
 
-char *model_scale_obstacle(const model_settings *s)
-{
-    return model_obstacle(s, MODEL_SAMPLE, NULL);
-}
-
 /* ---- the size of the sample ------------------------------------------------------------------ */
 
 /* The rate of a typical reassigned session, in multiples of the mean rate. Heavy sessions go first;

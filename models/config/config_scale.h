@@ -9,9 +9,6 @@
 
 #include "models/config/config.h"
 
-/* What a sample of any size cannot represent in this scenario, such as "a flash crowd"; NULL if
- * there is nothing. Free with g_free. */
-char *model_scale_obstacle(const model_settings *settings);
 /* The largest scale at which the policy's limit on reassignments can be kept; may be infinite. */
 double model_scale_largest_for_policy(const model_settings *settings);
 /* The largest scale that suits the policy, and leaves enough simulated sessions for each agent,

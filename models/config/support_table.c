@@ -66,7 +66,7 @@ static const model_feature features[] = {
     /* Failures. */
     ROW("failures, drains and joining agents", YES, YES, YES,
         .keys = "[failure] agent site kind=crash,hang,isolate,leave at until hang-control "
-                "[home-agent] join fail recover failure=crash,hang,isolate,leave "
+                "[home-agent] join down fail recover failure=crash,hang,isolate,leave "
                 "[policy] drain-time"),
     ROW("failures without signalling-priority", YES,
         NO("only the sample registers again, which fills no queue"), YES,
@@ -167,7 +167,8 @@ static const model_feature features[] = {
     ROW("the assign rules that follow load reports", YES, YES, YES,
         .keys = "[policy] rule=least-load,nearest,nearest-with-room spill reserve",
         .herding = MODEL_HERDS),
-    ROW("the policy fair", YES, YES, YES, .keys = "[policy] name=fair margin surplus far",
+    ROW("the policy fair", YES, YES, YES,
+        .keys = "[policy] name=fair margin surplus far slack redirect-new=off,on",
         .herding = MODEL_HERDS_WITH_SITES),
     ROW("the policy near", YES, YES, YES, .keys = "[policy] name=near", .herding = MODEL_HERDS),
     ROW("the other built-in policies", YES, YES, YES,
@@ -184,7 +185,7 @@ static const model_feature features[] = {
     ROW("queue-signal = instantaneous, the default of the profile literal", REFUSED(NULL),
         UNTESTED, UNTESTED, .applies = model_has_instantaneous_signal),
     ROW("the timing of load reports", YES, YES, YES,
-        .keys = "[home-agents] ra-min-interval [policy] queue-tau"),
+        .keys = "[home-agents] ra-min-interval [policy] queue-tau project-load=off,on,by-rule"),
     ROW("load reports that lag by over 10 s and a tenth of the warm-up", YES, YES,
         NO("it places sessions by exact loads"), .applies = model_has_slow_reports),
     ROW("advertised node counts that saturate at 65,535", YES,

@@ -13,6 +13,7 @@ typedef struct failed {
     uint32_t nodes_bound;           /* measured nodes that were registered with the agent */
     uint32_t nodes_hit;             /* nodes that lost a packet because of the failure */
     uint32_t bound_hit;             /* nodes_hit that were registered with the agent */
+    int64_t last_loss_ns;           /* see the metric recovery_time; 0: no packet was lost */
     balance survivors;              /* load of the serving agents, if at least two */
     /* from the agent's return until its load reaches SHARE of the mean; -1: not seen */
     int64_t share_ns;
@@ -43,6 +44,7 @@ typedef struct node_failures {
     uint16_t target;                /* agent to which the node must move, or NO_AGENT */
     uint16_t left;                  /* failed agent that the node has left, or NO_AGENT */
     uint32_t left_failure;          /* number of that failure */
+    bool rejected;                  /* by an agent, since the node last registered */
     bool watched;                   /* has flows that are measured */
     bool gone;                      /* has left the simulation, and has not registered since */
 } node_failures;

@@ -51,7 +51,7 @@ static void node_registered(struct failures *f, node_failures *n, uint16_t agent
     n->agent = agent;
     n->target = NO_AGENT;
     n->seen = f->all->len;
-    n->gone = false;
+    n->gone = n->rejected = false;
     n->direction[0].served = n->direction[1].served = true;
 }
 
@@ -72,6 +72,9 @@ void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *tra
             n->agent = NO_AGENT;
         if (peer == n->now.agent)
             bind_to(f, n, NO_AGENT);
+        break;
+    case MIP6_TRACE_MN_REFUSED:
+        n->rejected = n->rejected || peer != NO_AGENT;
         break;
     case MIP6_TRACE_MN_SWITCH:
         n->target = peer;
@@ -189,6 +192,8 @@ void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packe
                                              : failure_of(m, node, where, packet, cause);
     if (failure == 0)
         return;
+    if (!f->nodes[node].rejected)
+        model_failed(f, failure)->last_loss_ns = now;
     if (o->failure && paused && (o->served || failure != o->failure))
         end_outage(m, node, end % 2, now, false);       /* this loss begins another outage */
     if (o->failure == 0) {

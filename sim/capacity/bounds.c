@@ -2,19 +2,7 @@
 
 #include "sim/capacity/bounds.h"
 
-#include <string.h>
-
-bool capacity_is_ruled_out(const capacity_policy *p, const capacity_network *n)
-{
-    ANALYSIS_EACH(const analysis_requirement, r, p->requirements) {
-        const bool limits_load = r->op[0] == '<' && (strcmp(r->metric, "mean_load") == 0 ||
-                                                     strcmp(r->metric, "peak_load") == 0);
-        if ((limits_load && n->mean_load > r->value) ||
-            (capacity_limits_loss(r) && n->excess > r->value))
-            return true;
-    }
-    return false;
-}
+#include "sim/capacity/health.h"
 
 typedef struct bound_query {
     const capacity_setup *setup;
@@ -27,8 +15,8 @@ static int is_possible_value(void *user, guint index)
 {
     const bound_query *q = user;
     g_autoptr(GPtrArray) errors = sim_errors_new();
-    g_autoptr(GPtrArray) tries = capacity_tries_new(q->setup, q->policy, q->search->dead_site,
-                                                    index, NULL, errors);
+    g_autoptr(GPtrArray) tries =
+        capacity_tries_new(q->setup, q->policy, q->search, index, NULL, errors);
     for (guint i = 0; tries && i < tries->len; i++)
         if (capacity_is_ruled_out(q->search, ((const capacity_try *)tries->pdata[i])->network))
             return 0;

@@ -6,8 +6,6 @@
 
 #include "sim/capacity/setup.h"
 
-/* Is the offered load so high that this network must fail a limit on loss or on load? */
-bool capacity_is_ruled_out(const capacity_policy *policy, const capacity_network *network);
 /* The values that are not ruled out with any failure; all values if there is no such value. policy:
  * the index in the setup of the policy that `search` belongs to. */
 capacity_range capacity_possible_values(const capacity_setup *setup, guint policy,

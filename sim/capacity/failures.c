@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "analysis/base/each.h"
-#include "analysis/base/format.h"
 #include "models/config/config_sites.h"
 #include "models/config/config_system.h"
 
@@ -17,7 +16,7 @@ enum { MOST_COMBINATIONS = 21 };
 capacity_failure *capacity_failure_copy(const capacity_failure *f)
 {
     capacity_failure *copy = g_new(capacity_failure, 1);
-    *copy = (capacity_failure){g_strdupv(f->agents), g_strdup(f->name), f->partial};
+    *copy = (capacity_failure){g_strdupv(f->agents), g_strdup(f->name), f->is_site, f->partial};
     return copy;
 }
 
@@ -64,6 +63,7 @@ static capacity_failure *failure_of_agents(const GPtrArray *agents, const char *
     f->agents = g_new0(char *, agents->len + 1);
     for (guint i = 0; i < agents->len; i++)
         f->agents[i] = g_strdup(agents->pdata[i]);
+    f->is_site = name != NULL;
     f->name = name ? g_strdup(name) : g_strjoinv(", ", f->agents);
     return f;
 }
@@ -179,68 +179,4 @@ GPtrArray *capacity_site_failures(const model_settings *s, const char *site)
             g_ptr_array_add(failures, failure_of_agents(down, name));
     }
     return failures;
-}
-
-int64_t capacity_down_until_ns(const model_settings *s)
-{
-    return s->scenario->duration_ns - SIM_MS_NS;
-}
-
-/* Sets a key of a section, unless an earlier call has done so. */
-static void set_once(GArray *overrides, const char *section, const char *name, const char *key,
-                     const char *value)
-{
-    const sim_override *before = sim_overrides_find(overrides, section, name, key);
-    if (!before || strcmp(before->value, value) != 0)
-        sim_overrides_add(overrides, "--failures", section, name, key, "%s", value);
-}
-
-/* A section that lets a whole site fail is replaced by one for each agent that is still up. */
-static void restate_for_survivors(const model_settings *s, const model_failure *cancelled,
-                                  const capacity_failure *down, GArray *overrides)
-{
-    static const char *const kinds[] = {"crash", "hang", "isolate", "leave"};
-    for (const model_failure *f = s->failures; f < s->failures + s->n_failures; f++) {
-        const char *agent = s->agents[f->agent].name;
-        if (f->section != cancelled->section ||
-            g_strv_contains((const char *const *)down->agents, agent))
-            continue;
-        g_autofree char *name = g_strdup_printf("%s-%s", f->name, agent);
-        set_once(overrides, "failure", name, "agent", agent);
-        set_once(overrides, "failure", name, "kind", kinds[f->kind]);
-        set_once(overrides, "failure", name, "at", analysis_print("%" PRId64 " ns", f->at_ns));
-        if (f->until_ns != SIM_NEVER)
-            set_once(overrides, "failure", name, "until",
-                     analysis_print("%" PRId64 " ns", f->until_ns));
-        if (!f->hang_control)
-            set_once(overrides, "failure", name, "hang-control", "off");
-    }
-}
-
-/* An agent that is down cannot fail as the scenario says. */
-static void cancel_failures(const model_settings *s, const model_agent_settings *agent,
-                            const capacity_failure *down, GArray *overrides)
-{
-    for (size_t i = 0; i < agent->n_failures; i++) {
-        const model_failure *f = &agent->failures[i];
-        if (*f->name) {
-            set_once(overrides, "failure", f->name, "remove", "yes");
-            restate_for_survivors(s, f, down, overrides);
-            continue;
-        }
-        set_once(overrides, "home-agent", agent->name, "fail", "");
-        set_once(overrides, "home-agent", agent->name, "recover", "");
-    }
-}
-
-void capacity_take_down(const model_settings *s, const capacity_failure *failure,
-                        GArray *overrides)
-{
-    const int64_t until_ns = capacity_down_until_ns(s);
-    const bool whole = until_ns % SIM_MS_NS == 0;
-    for (char **name = failure->agents; *name; name++) {
-        sim_overrides_add(overrides, "--failures", "home-agent", *name, "join", "%" PRId64 " %s",
-                          whole ? until_ns / SIM_MS_NS : until_ns, whole ? "ms" : "ns");
-        cancel_failures(s, g_hash_table_lookup(s->agent_by_name, *name), failure, overrides);
-    }
 }

@@ -1,15 +1,15 @@
-/* The failures that `mip6sim plan` tries in a network, in order to find the worst.
+/* The failures that the planner tries in a network in order to find the worst.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
 
 #include "models/config/config.h"
-#include "sim/scenario/override.h"
 
-/* Agents that are down for the whole run. */
+/* Agents that fail together. */
 typedef struct capacity_failure {
     char **agents;              /* their names; may be empty */
     char *name;                 /* "ha0, ha3", or the name of a site; "" if nothing is down */
+    bool is_site;
     bool partial;               /* a step of the greedy search: further agents will be added */
 } capacity_failure;
 
@@ -31,10 +31,3 @@ GPtrArray *capacity_agent_failures(const model_settings *settings, guint n,
                                    const capacity_failure *so_far);
 /* The failure of this site; site NULL: of each site. */
 GPtrArray *capacity_site_failures(const model_settings *settings, const char *site);
-
-/* An agent that is down joins at this time, just before the end. If it crashed instead, other
- * agents would go on listing it for a while. */
-int64_t capacity_down_until_ns(const model_settings *settings);
-/* Append the overrides that take the agents down. */
-void capacity_take_down(const model_settings *settings, const capacity_failure *failure,
-                        GArray *overrides);

@@ -1,26 +1,20 @@
-/* Judges the tries of `mip6sim plan` by the results of their runs.
+/* Judges tries by the results of their runs: by the requirements, and by the checks of health.h.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
 
 #include "sim/capacity/tries.h"
 
-/* Add n runs to a try, and read what they show about its network. */
-void capacity_add_runs(const capacity_policy *policy, analysis_results *results, capacity_try *t,
-                       const int64_t *run_ids, guint n);
-/* Judge all values that were tried: new runs of one can decide the verdicts on its neighbours. Each
- * try must have runs. */
-void capacity_judge(const capacity_policy *policy, analysis_results *results);
+/* Judges all values that were tried, because new runs of one can decide the verdicts on its
+ * neighbours. Each try must have runs. */
+void capacity_judge(const capacity_policy *policy);
 
-/* The largest value of a required metric in the runs of this try; NAN if none is known. */
-double capacity_largest(const capacity_try *t, const char *metric);
-/* The same for the mean. It needs no results file. */
-double capacity_mean(const capacity_try *t, const char *metric);
-/* Do the runs of this try fail a requirement on loss? */
-bool capacity_loses(const capacity_policy *policy, analysis_results *results,
-                    const capacity_try *t);
-/* Do they meet all requirements except those on the overall loss? */
-bool capacity_only_loses(const capacity_policy *policy, analysis_results *results,
-                         const capacity_try *t);
-/* Number of a replication with typical losses. */
-guint capacity_typical_run(analysis_results *results, const capacity_try *t);
+/* Does the mean over the try's runs exist, and fail this requirement? */
+bool capacity_fails(const analysis_requirement *r, const capacity_try *t);
+/* The first requirement that the try fails or has no value for, or NULL. */
+const analysis_requirement *capacity_first_unmet(const capacity_policy *policy,
+                                                 const capacity_try *t);
+/* Do the runs of this try lose too many packets? */
+bool capacity_loses(const capacity_policy *policy, const capacity_try *t);
+/* Do they meet all stated requirements except those on the overall loss? */
+bool capacity_only_loses(const capacity_policy *policy, const capacity_try *t);

@@ -2,15 +2,12 @@
 
 #include "sim/capacity/method.h"
 
-#include <math.h>
-#include <string.h>
-
 #include "models/config/config_nodes.h"
 #include "models/config/config_scale.h"
+#include "models/config/support.h"
 #include "models/measure/metric.h"
-#include "sim/capacity/sample.h"
+#include "sim/capacity/scale.h"
 #include "sim/common/effort.h"
-#include "sim/common/say.h"
 #include "sim/runs/modes.h"
 
 /* Processor time of one run, of which a plan needs dozens. */
@@ -65,35 +62,58 @@ static const char *withheld_requirement(const capacity_question *q)
     return NULL;
 }
 
-/* Why the network has no useful sample under this policy, or NULL. Free with g_free. */
-static char *why_no_sample(const method_choice *c, guint policy)
+/* The settings of a large network of the question under this policy. They belong to *config. */
+static model_settings *settings_under(const method_choice *c, guint policy, sim_config **config)
 {
     const capacity_question *q = c->setup.question;
     const sim_override *value =
         is_large_network(c, NULL) ? NULL : capacity_varied(q, q->values->len - 1);
-    g_autoptr(sim_config) config = capacity_inspect(&c->setup, policy, value);
-    model_settings *s = config ? model_settings_new(config, NULL) : NULL;
+    *config = capacity_inspect(&c->setup, policy, value);
+    return *config ? model_settings_new(*config, NULL) : NULL;
+}
+
+/* What keeps the first policy that has any obstacle from an approximation, or NULL. g_free. */
+static char *obstacle_of_any_policy(const method_choice *c, model_approximation approximation)
+{
+    char *obstacle = NULL;
+    for (guint i = 0; !obstacle && i < c->setup.policies->len; i++) {
+        g_autoptr(sim_config) config = NULL;
+        model_settings *s = settings_under(c, i, &config);
+        obstacle = s ? model_obstacle(s, approximation, NULL) : NULL;
+        model_settings_free(s);
+    }
+    return obstacle;
+}
+
+static void add_reason_once(GPtrArray *reasons, const char *reason)
+{
+    if (!g_ptr_array_find_with_equal_func(reasons, reason, g_str_equal, NULL))
+        g_ptr_array_add(reasons, g_strdup(reason));
+}
+
+/* Has the network a useful sample under this policy? If not, the method gets the reason. */
+static bool has_useful_sample(const method_choice *c, guint policy)
+{
+    g_autoptr(sim_config) config = NULL;
+    model_settings *s = settings_under(c, policy, &config);
     if (!s)
-        return NULL;
-    g_autofree char *obstacle = model_scale_obstacle(s), *limit = NULL;
+        return true;
+    g_autofree char *obstacle = model_obstacle(s, MODEL_SAMPLE, NULL), *limit = NULL;
     const bool is_coarse = s->mobile_nodes->scale == 1 &&
                            model_scale_largest(s, &limit) < CAPACITY_ENLARGEMENT;
     model_settings_free(s);
-    return obstacle ? g_strconcat("a sample cannot represent ", obstacle, NULL)
-         : is_coarse ? g_strconcat("a sample would leave fewer than ", limit, NULL) : NULL;
+    if (obstacle)
+        add_reason_once(c->method->sample_obstacles, obstacle);
+    else if (is_coarse)
+        add_reason_once(c->method->sample_limits, limit);
+    return !obstacle && !is_coarse;
 }
 
-/* Says why policies need all sessions. Returns whether some policy does not. */
 static bool some_policy_samples(const method_choice *c)
 {
-    g_autoptr(GHashTable) told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     bool any = false;
-    for (guint i = 0; i < c->setup.policies->len; i++) {
-        char *why = why_no_sample(c, i);
-        any = any || !why;
-        if (why && g_hash_table_add(told, why))
-            sim_cli_note("all sessions are simulated, which takes longer, since %s", why);
-    }
+    for (guint i = 0; i < c->setup.policies->len; i++)
+        any = has_useful_sample(c, i) || any;
     return any;
 }
 
@@ -108,9 +128,11 @@ static bool sample_saves_time(const method_choice *c)
 static void assume_steady_start(const method_choice *c)
 {
     const sim_section *nodes = sim_config_section(c->own, "mobile-nodes");
-    if (((const model_mobile_nodes_config *)nodes->base)->session_ns == 0 ||
-        sim_section_given(nodes, "steady-start") ||
-        strcmp(c->setup.question->key, "mobile-nodes.steady-start") == 0)
+    if (sim_section_given(nodes, "steady-start") ||
+        capacity_varies(c->setup.question, "mobile-nodes", "steady-start"))
+        return;
+    c->method->steady_obstacle = obstacle_of_any_policy(c, MODEL_STEADY_START);
+    if (c->method->steady_obstacle)
         return;
     sim_overrides_add(c->method->assumed, "plan", "mobile-nodes", "", "steady-start", "on");
     c->method->assumes_steady_start = true;
@@ -121,17 +143,15 @@ static bool chooses_sample(const method_choice *c)
     const capacity_question *q = c->setup.question;
     const sim_section *nodes = sim_config_section(c->own, "mobile-nodes");
     const bool has_own = sim_config_int(c->own, "mobile-nodes", "scale") > 1;
-    if (strcmp(q->key, "mobile-nodes.scale") == 0)
+    if (capacity_varies(q, "mobile-nodes", "scale"))
         return false;
     if (!has_own && (sim_section_given(nodes, "scale") ||
                      !(is_large_network(c, NULL) ||
                        is_large_network(c, capacity_varied(q, q->values->len - 1)))))
         return false;
     const char *withheld = withheld_requirement(q);
-    if (withheld && !c->wishes->no_sample)
-        sim_cli_note("all sessions are simulated, which takes longer, since %s does not scale. "
-                     "loss_ratio, which includes the traffic of rejected sessions, delay_p99 and "
-                     "peak_load do", withheld);
+    if (!c->wishes->no_sample)
+        c->method->unscaled_metric = withheld;
     if (withheld || c->wishes->no_sample) {
         if (has_own)
             sim_overrides_add(c->method->assumed, "plan", "mobile-nodes", "", "scale", "1");
@@ -149,20 +169,21 @@ static void choose_modes(const method_choice *c)
     static const char USUAL_STEP[] = "1 s";
     capacity_method *m = c->method;
     const char *step = c->wishes->step;
-    const double packets_s = run_seconds(c, SIM_PACKET_LEVEL,
-                                         m->samples ? CAPACITY_ENLARGEMENT : 0);
-    m->is_beyond_packets = packets_s > (m->samples ? QUICK_S : IMPRACTICAL_S);
+    const bool is_fluid = sim_is_fluid(c->own);
+    m->packet_level_s = run_seconds(c, SIM_PACKET_LEVEL, m->samples ? CAPACITY_ENLARGEMENT : 0);
+    m->is_beyond_packets = m->packet_level_s > (m->samples ? QUICK_S : IMPRACTICAL_S);
+    const bool needs_step = !is_fluid && m->samples && m->is_beyond_packets;
+    const bool is_slow = !is_fluid && m->packet_level_s > SLOW_S;
+    if (!step && (needs_step || is_slow))
+        m->fluid_obstacle = obstacle_of_any_policy(c, MODEL_FLUID);
     if (step && !m->is_beyond_packets) {
         m->rough_steps = mode_overrides_of(c, step);
-        m->final_steps = sim_is_fluid(c->own) ? mode_overrides_of(c, SIM_PACKET_LEVEL) : NULL;
-    } else if (step || (m->samples && m->is_beyond_packets && !sim_is_fluid(c->own))) {
-        sim_mode_overrides(c->own, step ? step : USUAL_STEP, 1, step ? "--step" : "plan",
-                           m->assumed);
-        sim_cli_note("all runs are in fluid mode (step = %s), since one at packet level would take "
-                     "about %s", step ? step : USUAL_STEP, sim_effort_text(packets_s));
-    } else if (packets_s > SLOW_S && !sim_is_fluid(c->own)) {
-        sim_cli_note("each run takes about %s of processor time. Fluid mode is faster at high "
-                     "rates: add --step '%s'", sim_effort_text(packets_s), USUAL_STEP);
+        m->final_steps = is_fluid ? mode_overrides_of(c, SIM_PACKET_LEVEL) : NULL;
+    } else if (step || (needs_step && !m->fluid_obstacle)) {
+        m->only_step = step ? step : USUAL_STEP;
+        sim_mode_overrides(c->own, m->only_step, 1, step ? "--step" : "plan", m->assumed);
+    } else {
+        m->advises_step = is_slow && !m->fluid_obstacle;
     }
 }
 
@@ -170,6 +191,8 @@ capacity_method *capacity_method_new(const capacity_setup *setup, const capacity
 {
     capacity_method *m = g_new0(capacity_method, 1);
     m->assumed = sim_overrides_new();
+    m->sample_obstacles = g_ptr_array_new_with_free_func(g_free);
+    m->sample_limits = g_ptr_array_new_with_free_func(g_free);
     method_choice c = {.method = m, .setup = *setup, .wishes = wishes};
     c.setup.assumed = m->assumed;
     g_autoptr(sim_config) own = capacity_inspect(&c.setup, 0, NULL);
@@ -177,12 +200,8 @@ capacity_method *capacity_method_new(const capacity_setup *setup, const capacity
     if (!own)
         return m;
     m->samples = chooses_sample(&c);
-    if (m->samples) {
+    if (m->samples)
         assume_steady_start(&c);
-        sim_cli_note("the search simulates a sample of the sessions%s, and one four times as large "
-                     "confirms the answer. --no-sample simulates all",
-                     m->assumes_steady_start ? ", with steady-start = on" : "");
-    }
     choose_modes(&c);
     return m;
 }
@@ -194,5 +213,9 @@ void capacity_method_free(capacity_method *m)
     g_array_unref(m->assumed);
     g_clear_pointer(&m->rough_steps, g_array_unref);
     g_clear_pointer(&m->final_steps, g_array_unref);
+    g_ptr_array_unref(m->sample_obstacles);
+    g_ptr_array_unref(m->sample_limits);
+    g_free(m->fluid_obstacle);
+    g_free(m->steady_obstacle);
     g_free(m);
 }

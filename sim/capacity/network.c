@@ -76,7 +76,8 @@ static capacity_traffic read_plan_traffic(const model_settings *s, const model_d
                                           const sim_section *section)
 {
     const model_traffic_settings *t = section->base;
-    capacity_traffic out = {.name = section->name, .nodes = model_demand_senders(d, t)};
+    capacity_traffic out = {.name = g_intern_string(section->name),
+                            .nodes = model_demand_senders(d, t)};
     out.bps = (double)model_settings_traffic_bps(s, section, out.nodes);
     if (model_settings_traffic_bps(s, section, 1) != model_settings_traffic_bps(s, section, 2))
         return out;
@@ -89,14 +90,13 @@ static void read_network_agents(capacity_network *n, const model_settings *s,
                                 const model_demands *d)
 {
     model_demand least, most;
-    int64_t at_ns = capacity_down_until_ns(s) - 1;
+    int64_t at_ns = s->scenario->duration_ns - 1;
     n->load = NAN;
-    if (model_demand_range(d, &least, &most) && most.at_ns <= at_ns) {
+    if (model_demand_range(d, &least, &most)) {
         n->load = most.load;
         at_ns = most.at_ns;
     }
     GString *kinds = g_string_new(NULL);
-    double bindings = 0;
     n->smallest_bps = INFINITY;
     for (uint32_t i = 0; i < s->n_agents; i++) {
         g_autofree char *kind = capacity_kind(s, i);
@@ -108,9 +108,9 @@ static void read_network_agents(capacity_network *n, const model_settings *s,
         n->in_service++;
         n->capacity_bps += bps;
         n->smallest_bps = fmin(n->smallest_bps, bps);
-        bindings += most_bindings > 0 ? (double)most_bindings : INFINITY;
+        n->bindings += most_bindings > 0 ? (double)most_bindings : INFINITY;
     }
-    n->binding_load = bindings > 0 ? model_demand_nodes(d) / bindings : 0;
+    n->binding_load = n->bindings > 0 ? model_demand_nodes(d) / n->bindings : 0;
     n->agents = s->n_agents;
     n->kinds = g_string_free(kinds, FALSE);
     n->capacities = describe_capacities(s);
@@ -152,6 +152,34 @@ static void read_measured_period(capacity_network *n, const model_settings *s,
     n->final_rate = packets > 0 ? packet_rate_at(s, d, end_ns - 1) * SAMPLES / packets : 1;
 }
 
+static double narrowest_link_bps(const model_settings *s)
+{
+    const int64_t rates[] = {s->home_link->rate_bps, s->access->link.rate_bps,
+                             s->correspondents->link.rate_bps};
+    double narrowest = INFINITY;
+    for (size_t i = 0; i < G_N_ELEMENTS(rates); i++)
+        if (rates[i] > 0)
+            narrowest = fmin(narrowest, (double)rates[i]);
+    for (uint32_t i = 0; s->sites && i < s->sites->n; i++)
+        if (model_site(s->sites, i)->backhaul.rate_bps > 0)
+            narrowest = fmin(narrowest, (double)model_site(s->sites, i)->backhaul.rate_bps);
+    return narrowest;
+}
+
+static void read_heaviest_node(capacity_network *n, const model_settings *s, const model_demands *d)
+{
+    const sim_section *section;
+    for (size_t i = 0; (section = model_settings_traffic(s, i)); i++) {
+        const model_traffic_settings *t = section->base;
+        double served = narrowest_link_bps(s) / (8 * (double)t->packet_bytes);
+        for (uint32_t a = 0; a < s->n_agents; a++)
+            if (!s->agents[a].own.down)
+                served = fmin(served, model_settings_served(s, &s->agents[a].own, t));
+        n->heaviest_node += model_demand_heaviest_node(d, section) / served;
+        n->has_downloads |= ((const model_traffic_class *)section->variant->impl)->object != NULL;
+    }
+}
+
 static bool follows_trace(const sim_config *config)
 {
     const model_mobility_class *mobility = sim_config_section(config, "mobility")->variant->impl;
@@ -179,6 +207,8 @@ capacity_network *capacity_network_new(const sim_config *config)
         n->narrow_links = describe_narrow_links(s);
         n->has_failures = s->n_failures > 0;
         read_measured_period(n, s, d);
+        read_heaviest_node(n, s, d);
+        n->has_sessions = s->mobile_nodes->session_ns > 0;
         n->has_trace = follows_trace(config);
         n->started_s = (double)(model_settings_start_ns(s) +
                                 s->mobile_nodes->start_window_ns) / 1e9;
@@ -203,6 +233,16 @@ void capacity_network_free(capacity_network *n)
 
 /* ---- overrides ------------------------------------------------------------------------------ */
 
+/* A rate with six significant digits at most, as in "118.04 Gbit/s". Interned. */
+static const char *rate_setting(double bps)
+{
+    static const char *const prefixes[] = {"", "k", "M", "G"};
+    size_t i = 0;
+    for (bps = round(bps); bps >= 1000 && i + 1 < G_N_ELEMENTS(prefixes); i++)
+        bps /= 1000;
+    return analysis_print("%.*g %sbit/s", bps < 1e6 ? 6 : 15, bps, prefixes[i]);
+}
+
 static const capacity_traffic *traffic_named(const capacity_network *n, const char *name)
 {
     ANALYSIS_EACH_IN(const capacity_traffic, t, n->traffic)
@@ -226,11 +266,11 @@ bool capacity_hold_traffic(const capacity_network *base, const capacity_network 
         if (fabs(change - 1) <= 1e-5)
             continue;
         if (t->stated == CAPACITY_BY_LOAD)
-            sim_overrides_add(overrides, "plan", "traffic", t->name, "load", "%.4f %%",
-                              t->amount * change);
+            sim_overrides_add(overrides, "plan", "traffic", t->name, "load", "%.10g %%",
+                              round(1e4 * t->amount * change) / 1e4);
         else
-            sim_overrides_add(overrides, "plan", "traffic", t->name, "rate", "%.0f bit/s",
-                              t->amount * change);
+            sim_overrides_add(overrides, "plan", "traffic", t->name, "rate", "%s",
+                              rate_setting(t->amount * change));
     }
     return overrides->len > before;
 }
@@ -258,22 +298,19 @@ void capacity_grow_nodes(const sim_config *config, double times, GArray *overrid
 
 /* ---- checking the effect of a key ----------------------------------------------------------- */
 
-char *capacity_no_effect(const char *key, const capacity_network *a, const capacity_network *b)
+capacity_sameness capacity_compare_networks(const capacity_question *q, const capacity_network *a,
+                                            const capacity_network *b)
 {
-    if (g_regex_match_simple("^(home-agents\\.count|site .*\\.agents)$", key, 0, 0) &&
-        strcmp(a->kinds, b->kinds) == 0)
-        return g_strdup_printf("the number of agents stays %u", a->agents);
-    if (g_regex_match_simple("^(home-agents|site .*)\\.(capacity(-packets)?|per-packet|"
-                             "max-bindings)$|"
-                             "^(home-agents|site .*)\\.capacity-packets$|"
-                             "^home-agents\\.(queue-limit(-bytes)?|preference|legacy)$",
-                             key, 0, 0) && strcmp(a->kinds, b->kinds) == 0)
-        return g_strdup("each agent has a value of its own, from [home-agent NAME] or [site NAME]");
-    if (g_regex_match_simple("^(mobile-nodes|nodes .*)\\.(count|session-rate|crowd)$", key, 0, 0) &&
+    const bool sets_agents =
+        capacity_varies(q, "home-agents site", "capacity capacity-packets per-packet max-bindings")
+        || capacity_varies(q, "home-agents", "queue-limit queue-limit-bytes preference legacy");
+    if ((sets_agents || capacity_varies_agents(q)) && strcmp(a->kinds, b->kinds) == 0)
+        return sets_agents ? CAPACITY_SAME_AGENT_SETTINGS : CAPACITY_SAME_AGENT_COUNT;
+    if (capacity_varies(q, "mobile-nodes nodes", "count session-rate crowd") &&
         a->nodes + a->crowd == b->nodes + b->crowd)
-        return g_strdup_printf("the number of nodes stays %.0f", a->nodes + a->crowd);
-    if (g_regex_match_simple("^traffic.*\\.(load|rate|node-rate|call-rate)$", key, 0, 0) &&
+        return CAPACITY_SAME_NODE_COUNT;
+    if (capacity_varies(q, "traffic", "load rate node-rate call-rate") &&
         a->traffic_bps == b->traffic_bps)
-        return g_strdup_printf("the offered traffic stays %s", capacity_rate_text(a->traffic_bps));
-    return NULL;
+        return CAPACITY_SAME_TRAFFIC;
+    return CAPACITY_DIFFERENT;
 }

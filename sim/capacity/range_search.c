@@ -41,8 +41,8 @@ static int find_inside(guint n, guint hint, capacity_range_try *try_one, void *u
     return 0;
 }
 
-bool capacity_range_search(guint n, capacity_range_hints hints, capacity_range_try *try_one, void *user,
-                      capacity_range *out)
+bool capacity_range_search(guint n, capacity_range_hints hints, capacity_range_try *try_one,
+                           void *user, capacity_range *out)
 {
     *out = (capacity_range){.last = n - 1};
     int first = try_one(user, 0), last = first < 0 ? -1 : try_one(user, n - 1);

@@ -23,5 +23,5 @@ typedef struct capacity_range_hints {
 } capacity_range_hints;
 
 /* n: number of values, above 0. Returns false if a try stopped the search. */
-bool capacity_range_search(guint n, capacity_range_hints hints, capacity_range_try *try_one, void *user,
-                      capacity_range *out);
+bool capacity_range_search(guint n, capacity_range_hints hints, capacity_range_try *try_one,
+                           void *user, capacity_range *out);

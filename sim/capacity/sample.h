@@ -1,4 +1,4 @@
-/* The samples of sessions (`scale`) with which `mip6sim plan` simulates a large network.
+/* Decides whether the sample of sessions that gave an answer was large enough.
  *
  * The load of a sample varies more than that of all sessions, by the square root of the scale. So
  * the search is followed by a confirmation, in which a sample four times as large halves that
@@ -8,12 +8,6 @@
 #pragma once
 
 #include "sim/capacity/tries.h"
-
-enum { CAPACITY_ENLARGEMENT = 4 };
-
-/* The scale for this configuration, if its sample is `enlarged` times that of the search. 0 if the
- * configuration is invalid. */
-int64_t capacity_scale_for(const sim_config *config, guint enlarged);
 
 /* Call after the confirmation of an answer. If that of a policy is unsettled and a larger sample is
  * affordable, it becomes the rough answer, and the policy begins again. Returns whether one did. */

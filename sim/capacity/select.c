@@ -4,7 +4,9 @@
 
 #include <string.h>
 
-#include "sim/capacity/sample.h"
+#include "sim/capacity/ranking.h"
+#include "sim/capacity/scale.h"
+#include "sim/capacity/values.h"
 
 /* An end of the values is far from the limit if it has less than this share of the load there. */
 static const double FAR_LOAD = 0.75;
@@ -64,13 +66,16 @@ static void select_refutation(const capacity_try *before, GPtrArray *tries)
 }
 
 /* A smaller sample overstates overload. If the value has withstood a failure there, and a costlier
- * one is tried, that failure needs no confirmation. */
+ * one is tried, that failure needs no confirmation. Where sessions go after a crash varies between
+ * runs, so a crash must have left room as well. */
 static bool is_withstood(const capacity_policy *rough, const capacity_try *worst,
                          const capacity_try *t)
 {
+    static const double WITH_ROOM = 0.9;
     ANALYSIS_EACH(const capacity_try, u, rough->tries)
         if (u->index == t->index && strcmp(u->failure->name, t->failure->name) == 0)
-            return u != worst && u->alone.holds && u->network->load <= worst->network->load;
+            return u != worst && u->alone.holds && u->network->load <= worst->network->load &&
+                   !(u->recovery && capacity_largest(u, "busiest_load") > WITH_ROOM);
     return false;
 }
 
@@ -81,7 +86,7 @@ void capacity_select_failures(const capacity_policy *p, const capacity_policy *r
     const capacity_try *before = capacity_sampled_before(rough, first->index);
     if (first->failure->partial)
         return;
-    if (!rough)
+    if (!rough && !first->recovery)
         select_at_far_end(p, tries);
     else if (before && !before->alone.holds && !capacity_costliest(p, first->index))
         select_refutation(before, tries);

@@ -2,8 +2,9 @@
 
 #include "sim/capacity/setup.h"
 
-#include "sim/capacity/sample.h"
-#include "sim/common/say.h"
+#include <math.h>
+
+#include "sim/capacity/scale.h"
 
 /* The search records few tables. A run with `history` has those that explain losses. */
 static void add_recording(bool history, GArray *overrides)
@@ -95,8 +96,26 @@ capacity_network *capacity_network_of(const sim_plan *plan, GPtrArray *errors)
     return network;
 }
 
+GArray *capacity_enter_year(capacity_setup *s, const sim_config *own, guint year)
+{
+    GArray *grown = sim_overrides_new();
+    s->times = pow(1 + s->question->growth / 100, year);
+    s->grown = grown;
+    if (year > 0)
+        capacity_grow_nodes(own, s->times, grown);
+    return grown;
+}
+
+double capacity_count_nodes(const capacity_setup *s, GPtrArray *errors)
+{
+    sim_plan *plan = capacity_read(s, 0, NULL, errors);
+    g_autoptr(capacity_network) network = plan ? capacity_network_of(plan, errors) : NULL;
+    sim_plan_free(plan);
+    return network ? round(network->nodes) : NAN;
+}
+
 /* If the scenario is right without --vary, say at which value it is wrong. */
-static void add_where(const capacity_setup *s, guint policy, const sim_override *value,
+static void name_value_in_errors(const capacity_setup *s, guint policy, const sim_override *value,
                       const GPtrArray *errors)
 {
     g_autoptr(GPtrArray) without = sim_errors_new();
@@ -125,13 +144,48 @@ static GPtrArray *failures_to_try(const capacity_question *q, const model_settin
     return NULL;
 }
 
-static bool configure_try(const capacity_setup *s, guint policy, capacity_try *t, GPtrArray *errors)
+/* Replaces the overrides of a try, which describe a planned outage, by those of a crash. `intact`
+ * are the overrides without any failure. */
+static void turn_into_crash(const capacity_setup *s, guint policy, const model_settings *settings,
+                            const GArray *intact, int64_t recovery_ns, capacity_try *t)
 {
+    const sim_override *scale = sim_overrides_find(t->overrides, "mobile-nodes", "", "scale");
+    GArray *overrides = sim_overrides_new();
+    sim_overrides_extend(overrides, intact);
+    if (scale)
+        g_array_append_vals(overrides, scale, 1);
+    capacity_cancel_own_failures(settings, t->failure, overrides);
+    g_autoptr(sim_config) config = parse_with_overrides(s, policy, overrides);
+    model_settings *cancelled = config ? model_settings_new(config, NULL) : NULL;
+    t->recovery = g_new0(capacity_recovery, 1);
+    if (cancelled)      /* otherwise reading the try reports the errors */
+        t->recovery->crash = capacity_add_crash(cancelled, t->failure, recovery_ns, overrides);
+    t->recovery->crash.has_events |= t->network->has_trace;
+    model_settings_free(cancelled);
+    g_array_unref(t->overrides);
+    t->overrides = overrides;
+}
+
+/* The network and the sample of a crash are those of the planned outage. */
+static bool configure_try(const capacity_setup *s, guint policy, const model_settings *settings,
+                          const GArray *intact, int64_t recovery_ns, capacity_try *t,
+                          GPtrArray *errors)
+{
+    sim_overrides_extend(t->overrides, intact);
+    capacity_take_down(settings, t->failure, t->overrides);
     add_scale(s, policy, t->overrides);
     t->plan = read_with_overrides(s, policy, t->overrides, false, errors);
     t->network = t->plan ? capacity_network_of(t->plan, errors) : NULL;
     if (!t->network)
         return false;
+    t->most_loss = sim_demand_most_loss(t->plan->config);
+    if (s->crashes) {
+        turn_into_crash(s, policy, settings, intact, recovery_ns, t);
+        sim_plan_free(t->plan);
+        t->plan = read_with_overrides(s, policy, t->overrides, false, errors);
+        if (!t->plan)
+            return false;
+    }
     const char *const point[] = {s->question->key, t->value, "policy.name", t->plan->policy};
     t->plan->point = g_ptr_array_new_with_free_func(g_free);
     for (size_t i = 0; i < G_N_ELEMENTS(point); i++)
@@ -140,15 +194,16 @@ static bool configure_try(const capacity_setup *s, guint policy, capacity_try *t
     return true;
 }
 
-GPtrArray *capacity_tries_new(const capacity_setup *s, guint policy, const char *dead_site,
+GPtrArray *capacity_tries_new(const capacity_setup *s, guint policy, const capacity_policy *search,
                               guint index, const capacity_failure *so_far, GPtrArray *errors)
 {
+    const char *dead_site = search ? search->dead_site : NULL;
     const sim_override *value = capacity_varied(s->question, index);
     g_autoptr(GArray) overrides = first_overrides(s, value);
     g_autoptr(GPtrArray) tries = g_ptr_array_new_with_free_func((GDestroyNotify)capacity_try_free);
     sim_plan *intact = capacity_read(s, policy, value, errors);
     if (!intact) {
-        add_where(s, policy, value, errors);
+        name_value_in_errors(s, policy, value, errors);
         return NULL;
     }
     g_autoptr(capacity_network) network = capacity_network_of(intact, errors);
@@ -162,13 +217,21 @@ GPtrArray *capacity_tries_new(const capacity_setup *s, guint policy, const char 
         g_ptr_array_add(tries, t);
         t->n_failures = failures->len;
         t->is_scaled = is_scaled;
-        sim_overrides_extend(t->overrides, overrides);
-        capacity_take_down(settings, t->failure, t->overrides);
-        good = configure_try(s, policy, t, errors);
+        good = configure_try(s, policy, settings, overrides, search ? search->recovery_ns : 0, t,
+                             errors);
     }
     model_settings_free(settings);
     sim_plan_free(intact);
     return good ? g_steal_pointer(&tries) : NULL;
+}
+
+sim_plan *capacity_prolonged(const capacity_setup *s, guint policy, const capacity_try *t,
+                             int64_t duration_ns, GPtrArray *errors)
+{
+    g_autoptr(GArray) overrides = sim_overrides_new();
+    sim_overrides_extend(overrides, t->overrides);
+    capacity_set_time(overrides, "scenario", "", "duration", duration_ns);
+    return read_with_overrides(s, policy, overrides, false, errors);
 }
 
 sim_plan *capacity_recorded(const capacity_setup *s, guint policy, const capacity_try *t,

@@ -2,27 +2,15 @@
 
 #include "sim/capacity/tries.h"
 
-#include <math.h>
-#include <string.h>
-
-#include "sim/cli/cli.h"
-
-int capacity_results(const char *db, analysis_results **results)
-{
-    GError *error = NULL;
-    *results = analysis_results_open(db, &error);
-    return *results ? SIM_EXIT_DONE : sim_cli_failure("plan", error);
-}
-
 /* ---- policies ------------------------------------------------------------------------------- */
 
-void capacity_forget_rest(capacity_policy *policy)
+void capacity_forget_losses(capacity_policy *policy)
 {
-    if (!policy->rest)
+    if (!policy->losses)
         return;
-    g_clear_pointer(&policy->rest->requirements, g_ptr_array_unref);
-    g_free(policy->rest->site);
-    g_clear_pointer(&policy->rest, g_free);
+    g_clear_pointer(&policy->losses->requirements, g_ptr_array_unref);
+    g_free(policy->losses->site);
+    g_clear_pointer(&policy->losses, g_free);
 }
 
 static void free_policy(gpointer p)
@@ -31,8 +19,8 @@ static void free_policy(gpointer p)
     g_free(policy->name);
     g_ptr_array_unref(policy->requirements);
     g_ptr_array_unref(policy->tries);
-    capacity_forget_rest(policy);
-    g_free(policy->samples);
+    capacity_forget_losses(policy);
+    g_array_unref(policy->samples);
     g_free(policy);
 }
 
@@ -52,6 +40,7 @@ void capacity_answer_free(capacity_answer *a)
     g_ptr_array_unref(a->policies);
     g_ptr_array_unref(a->sites);
     capacity_answer_free(a->rough);
+    capacity_answer_free(a->crash);
     g_free(a);
 }
 
@@ -65,46 +54,29 @@ capacity_policy *capacity_search_at(const capacity_answer *a, guint i)
     return i < a->policies->len ? a->policies->pdata[i] : a->sites->pdata[i - a->policies->len];
 }
 
-bool capacity_limits_loss(const analysis_requirement *r)
+guint capacity_policy_index(const capacity_answer *a, guint i)
 {
-    return strcmp(r->metric, "loss_ratio") == 0 && r->op[0] == '<';
+    return i < a->policies->len ? i : (i - a->policies->len) * a->policies->len / a->sites->len;
 }
 
-/* class: "@sensors", or "" for all nodes. */
-static void add_loss_guard(capacity_policy *p, const char *class)
+const capacity_policy *capacity_crash_search(const capacity_answer *a, guint i)
 {
-    g_autofree char *text = g_strdup_printf("loss_ratio%s<=%g %%", class, 100 * ANALYSIS_FAR_MORE);
-    ANALYSIS_EACH(const analysis_requirement, r, p->requirements)
-        if (strcmp(r->text, text) == 0)
-            return;
-    g_ptr_array_add(p->requirements, analysis_requirement_parse(text, NULL));
+    const capacity_policy *p = a->crash ? capacity_search_at(a->crash, i) : NULL;
+    return p && p->tries->len > 0 ? p : NULL;
 }
 
-/* Lost packets load no agent and have no delay, so a network that loses many would meet any
- * requirement on those. A limit on loss that the user has stated replaces the guards. */
-static void add_loss_guards(capacity_policy *p)
+const capacity_policy *capacity_decisive_search(const capacity_answer *a, guint i)
 {
-    ANALYSIS_EACH(const analysis_requirement, r, p->requirements)
-        if (r->op[0] == '<' && (g_str_has_prefix(r->metric, "loss_ratio") ||
-                                strcmp(r->metric, "lost_packets") == 0))
-            return;
-    for (guint i = 0; i < p->n_stated; i++) {
-        const char *metric = ((const analysis_requirement *)p->requirements->pdata[i])->metric;
-        if (!analysis_metric_row_find(metric)->by_loss && !g_str_has_prefix(metric, "peak_load"))
-            continue;
-        add_loss_guard(p, "");
-        if (strchr(metric, '@'))
-            add_loss_guard(p, strchr(metric, '@'));
-    }
+    const capacity_policy *crash = capacity_crash_search(a, i);
+    return crash ? crash : capacity_search_at(a, i);
 }
 
-static analysis_requirement *requirement_copy(const analysis_requirement *r)
+bool capacity_has_answer(const capacity_answer *a)
 {
-    analysis_requirement *copy = g_memdup2(r, sizeof *r);
-    copy->text = g_strdup(r->text);
-    copy->policy = g_strdup(r->policy);
-    copy->metric = g_strdup(r->metric);
-    return copy;
+    ANALYSIS_EACH(const capacity_policy, p, a->policies)
+        if (p->stated.found)
+            return true;
+    return false;
 }
 
 void capacity_begin(capacity_answer *a, const char *name, const char *dead_site)
@@ -112,42 +84,37 @@ void capacity_begin(capacity_answer *a, const char *name, const char *dead_site)
     capacity_policy *p = g_new0(capacity_policy, 1);
     p->name = g_strdup(name);
     p->dead_site = dead_site;
-    p->sizes_buffers = strstr(a->question->key, "queue-limit") != NULL;
+    p->sizes_buffers = capacity_varies(a->question, NULL, "queue-limit queue-limit-bytes "
+                                       "agent-queue-limit agent-queue-limit-bytes");
     p->tries = g_ptr_array_new_with_free_func((GDestroyNotify)capacity_try_free);
-    p->requirements = g_ptr_array_new_with_free_func((GDestroyNotify)analysis_requirement_free);
-    ANALYSIS_EACH(const analysis_requirement, r, a->question->requirements)
+    p->samples = g_array_new(FALSE, FALSE, sizeof(capacity_sampled));
+    p->requirements = g_ptr_array_new();
+    ANALYSIS_EACH(analysis_requirement, r, a->question->requirements)
         if (!r->policy || analysis_is_policy(name, r->policy))
-            g_ptr_array_add(p->requirements, requirement_copy(r));
-    p->n_stated = p->requirements->len;
-    add_loss_guards(p);
+            g_ptr_array_add(p->requirements, r);
     g_ptr_array_add(dead_site ? a->sites : a->policies, p);
 }
 
-bool capacity_is_eased(const capacity_policy *p)
+bool capacity_is_relaxed(const capacity_policy *p)
 {
-    return p->rest && p->rest->requirements;
+    return p->losses && p->losses->requirements;
 }
 
 const capacity_verdict *capacity_current(const capacity_policy *p, const capacity_try *t)
 {
-    return capacity_is_eased(p) ? &t->eased : &t->asked;
+    return capacity_is_relaxed(p) ? &t->relaxed : &t->stated;
 }
 
 capacity_range *capacity_current_range(capacity_policy *p)
 {
-    return capacity_is_eased(p) ? &p->eased : &p->asked;
+    return capacity_is_relaxed(p) ? &p->relaxed : &p->stated;
 }
 
 /* ---- tries ---------------------------------------------------------------------------------- */
 
-const sim_override *capacity_varied(const capacity_question *q, guint index)
+bool capacity_is_firm(const capacity_verdict *v, const capacity_try *t)
 {
-    return &g_array_index(q->values, sim_override, index);
-}
-
-const char *capacity_value(const capacity_question *q, guint index)
-{
-    return capacity_varied(q, index)->value;
+    return v->is_significant && !(v->holds && t->caveat) && !t->is_unsettled;
 }
 
 capacity_try *capacity_try_new(const capacity_question *q, guint index,
@@ -159,6 +126,8 @@ capacity_try *capacity_try_new(const capacity_question *q, guint index,
     t->failure = capacity_failure_copy(failure);
     t->overrides = sim_overrides_new();
     t->run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    t->values = g_hash_table_new_full(g_str_hash, g_str_equal, g_free,
+                                      (GDestroyNotify)g_array_unref);
     return t;
 }
 
@@ -171,8 +140,9 @@ void capacity_try_free(capacity_try *t)
     sim_plan_free(t->plan);
     g_array_unref(t->overrides);
     g_array_unref(t->run_ids);
-    g_clear_pointer(&t->values, g_hash_table_unref);
-    g_free(t->caveat);
+    g_hash_table_unref(t->values);
+    g_free(t->recovery);
+    g_free(t->unreliable);
     g_free(t);
 }
 
@@ -189,67 +159,4 @@ void capacity_forget(capacity_policy *p, guint index)
     for (guint i = p->tries->len; i-- > 0;)
         if (((const capacity_try *)p->tries->pdata[i])->index == index)
             g_ptr_array_remove_index(p->tries, i);
-}
-
-/* Small differences in the required metrics are noise, such as that of handover losses. The load on
- * the remaining agents then shows better which failure costs more. */
-static bool costs_more(const capacity_try *a, const capacity_try *b)
-{
-    static const double NOISE = 0.2;        /* as a share of the limit, or of a larger mean */
-    if (a->alone.holds != b->alone.holds)
-        return b->alone.holds;
-    if (a->alone.holds && !a->caveat != !b->caveat)
-        return a->caveat;
-    if (fabs(a->alone.miss - b->alone.miss) > NOISE * fmax(fmin(a->alone.miss, b->alone.miss), 1))
-        return a->alone.miss > b->alone.miss;
-    if (fabs(a->network->load - b->network->load) > 1e-9)
-        return a->network->load > b->network->load;
-    return a->busiest > b->busiest;
-}
-
-capacity_try *capacity_costliest(const capacity_policy *p, guint index)
-{
-    capacity_try *worst = NULL;
-    ANALYSIS_EACH(capacity_try, t, p->tries)
-        if (t->index == index && (!worst || costs_more(t, worst)))
-            worst = t;
-    return worst;
-}
-
-capacity_try *capacity_find(const capacity_policy *p, guint index)
-{
-    capacity_try *t = capacity_costliest(p, index);
-    return t && !t->failure->partial && !(t->is_refutation && t->alone.holds) ? t : NULL;
-}
-
-guint capacity_n_failures(const capacity_policy *p, guint index)
-{
-    const capacity_try *t = capacity_costliest(p, index);
-    return t ? t->n_failures : 0;
-}
-
-GPtrArray *capacity_tried(const capacity_policy *p)
-{
-    GPtrArray *tried = g_ptr_array_new();
-    ANALYSIS_EACH(capacity_try, t, p->tries)
-        if (t == capacity_find(p, t->index))
-            g_ptr_array_add(tried, t);
-    return tried;
-}
-
-capacity_try *capacity_nearest(const capacity_policy *p)
-{
-    g_autoptr(GPtrArray) tried = capacity_tried(p);
-    capacity_try *nearest = NULL;
-    ANALYSIS_EACH(capacity_try, t, tried)
-        if (!nearest || t->asked.miss < nearest->asked.miss)
-            nearest = t;
-    return nearest;
-}
-
-capacity_try *capacity_limit(const capacity_question *q, const capacity_policy *p)
-{
-    const capacity_range *r = p->eased.found ? &p->eased : &p->asked;
-    bool largest = r->first == 0 && r->last + 1 < q->values->len;
-    return r->found ? capacity_find(p, largest ? r->last : r->first) : capacity_nearest(p);
 }

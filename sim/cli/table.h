@@ -15,6 +15,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(sim_text_table, sim_text_table_free)
 /* Append a cell to the last row, and take ownership of the text. The first row has the headings. */
 void sim_text_table_add(sim_text_table *table, char *text);
 void sim_text_table_next_row(sim_text_table *table);
+/* Append a row that has only this text, which spans all columns. Takes ownership of the text. */
+void sim_text_table_add_title(sim_text_table *table, char *text);
 
 /* If the columns do not fit 80 characters, print several blocks, each with the left columns. */
 void sim_text_table_print(const sim_text_table *table, GString *out);

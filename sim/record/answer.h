@@ -1,5 +1,5 @@
-/* Stores the answer of `mip6sim plan` in a results file, in the tables plan_text and plan_run,
- * which tables.c explains. A file holds the answer of its latest plan only.
+/* Stores the answer of `mip6sim plan` in a results file, in the tables plan_text, plan_run and
+ * plan_crash_run, which tables.c explains. A file holds the answer of its latest plan only.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -18,5 +18,7 @@ typedef struct sim_row_plan_run {
     double capacity_bps, nodes, offered_load;
 } sim_row_plan_run;
 
-/* texts, runs: arrays of the rows above. False with *error; the earlier answer then remains. */
-bool sim_record_answer(sim_record *record, const GArray *texts, const GArray *runs, GError **error);
+/* texts, runs, crashes: arrays of the rows above. False with *error; the earlier answer then
+ * remains. */
+bool sim_record_answer(sim_record *record, const GArray *texts, const GArray *runs,
+                       const GArray *crashes, GError **error);

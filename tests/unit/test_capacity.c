@@ -5,8 +5,8 @@
 #include <math.h>
 
 #include "scratch.h"
+#include "sim/capacity/assumptions.h"
 #include "sim/capacity/evidence.h"
-#include "sim/capacity/search.h"
 
 TestSuite(capacity, .init = scratch_enter, .fini = scratch_leave);
 
@@ -70,7 +70,8 @@ static double percent_sure(const losses *l, double times, bool above)
         while (n < needed && n < RUNS) {
             for (size_t look = MIN(MIN(needed, MAX(n + (n + 1) / 2, 3)), RUNS); n < look; n++)
                 x[n] = draw_loss(l, rand);
-            needed = above ? capacity_runs_above(x, n, limit) : capacity_runs_below(x, n, limit, worst);
+            needed = above ? capacity_runs_above(x, n, limit)
+                           : capacity_runs_below(x, n, limit, worst);
         }
         sure += n >= needed;
     }

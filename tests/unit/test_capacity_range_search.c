@@ -58,7 +58,8 @@ Test(capacity_range_search, a_hint_saves_tries_and_never_changes_the_limit)
             truth both[] = {{.first = limit, .last = N - 1}, {.first = 0, .last = limit}};
             for (truth *t = both; t < both + 2; t++) {
                 capacity_range range;
-                cr_assert(capacity_range_search(N, (capacity_range_hints){.near_limit = near}, ask, t,
+                const capacity_range_hints hints = {.near_limit = near};
+                cr_assert(capacity_range_search(N, hints, ask, t,
                                            &range));
                 cr_assert(range.found && range.first == t->first && range.last == t->last);
                 if ((t == both ? limit - 1 : limit + 1) == near)

@@ -1,17 +1,26 @@
-/* What `mip6sim plan` writes: text, JSON, and its answer in the results file for `mip6sim report`.
- * `years` has a capacity_answer for each year; without --growth it has one.
+/* What `mip6sim plan` prints: its progress, and its answer as text or JSON.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
 
-#include "sim/capacity/tries.h"
+#include "sim/capacity/capacity.h"
 
-/* Sentences (char *) on what was simulated, freed with the array. */
-GPtrArray *capacity_assumptions(const GPtrArray *years, analysis_results *results);
-/* Names of the required metrics, without duplicates; NULL at the end. Borrowed; free the array. */
-GPtrArray *capacity_required_metrics(const capacity_question *question);
+/* The state of the progress lines. Initialise the first two members, and free `so_far`. */
+typedef struct sim_planner_progress {
+    const capacity_request *request;
+    int jobs;                   /* runs at a time */
+    int code;                   /* exit code of the latest batch */
+    sim_outlook outlook;        /* of the current search */
+    const capacity_round *round;        /* the current one */
+    guint years_begun;
+    bool is_long;               /* the current search takes long */
+    bool has_advised;           /* the user was told how to make it shorter */
+    char *so_far;               /* the last interim answer that was printed; may be NULL */
+} sim_planner_progress;
 
-void capacity_text(const GPtrArray *years, analysis_results *results, const char *db, GString *out);
-void capacity_json(const GPtrArray *years, analysis_results *results, GString *out);
-/* Replace the answer that the results file holds. Returns an exit code; errors are printed. */
-int capacity_store(const GPtrArray *years, analysis_results *results, const char *db);
+/* The `run` of a capacity_runner whose `user` is a sim_planner_progress. Errors are printed. */
+bool sim_planner_run(void *progress, const capacity_round *round, GArray *run_ids);
+
+void sim_planner_text(const capacity_study *study, analysis_results *results, bool details,
+                      GString *out);
+void sim_planner_json(const capacity_study *study, analysis_results *results, GString *out);

@@ -1,0 +1,346 @@
+/* See remarks.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/capacity/remarks.h"
+
+#include <math.h>
+#include <stdarg.h>
+#include <string.h>
+
+#include "sim/capacity/answer.h"
+#include "sim/capacity/bottleneck.h"
+#include "sim/capacity/health.h"
+#include "sim/capacity/judge.h"
+#include "sim/capacity/limit.h"
+#include "sim/capacity/ranking.h"
+#include "sim/capacity/values.h"
+
+/* ---- phrases --------------------------------------------------------------------------------- */
+
+static const char *mean_share_text(const capacity_try *t, const char *name)
+{
+    return analysis_value_text(ANALYSIS_SHARE, capacity_mean(t, name));
+}
+
+const char *capacity_caveat_text(const capacity_try *t)
+{
+    switch (t->caveat) {
+    case CAPACITY_GROWING_QUEUES:
+        return analysis_print("queues are still growing at the end: a longer run would lose %s of "
+                              "the packets or more",
+                              analysis_value_text(ANALYSIS_SHARE, t->postponed_loss));
+    case CAPACITY_CENSORED:
+        return analysis_print("%s is only a lower bound, since too many cases were unfinished at "
+                              "the end of the run",
+                              analysis_metric_row_find(t->censored_metric)->words);
+    case CAPACITY_LATE_IN_TRACE:
+        return analysis_print("the crash was judged on the mobility trace from %.0f s on, where it "
+                              "may have other nodes than after the warm-up",
+                              (double)(t->recovery->crash.at_ns + t->recovery->crash.recovery_ns) /
+                                  1e9);
+    default:
+        return NULL;
+    }
+}
+
+const char *capacity_fault_text(const capacity_try *t)
+{
+    if (t->fault == CAPACITY_BLOCKING)
+        return analysis_print("%s of the sessions are turned away",
+                              mean_share_text(t, CAPACITY_BLOCKED));
+    if (t->fault == CAPACITY_HEAVY_LOSS)
+        return capacity_mean(t, "loss_ratio") > CAPACITY_MOST_LOSS
+            ? analysis_print("%s of the packets are lost", mean_share_text(t, "loss_ratio"))
+            : "the class or site of a requirement loses too many packets";
+    if (t->fault != CAPACITY_OVERLOAD)
+        return NULL;
+    if (t->network->has_downloads)
+        return analysis_print("the downloads demand %s of the capacity",
+                              capacity_load_text(t->network->mean_load));
+    const double load = capacity_mean(t, CAPACITY_LASTING_LOAD);
+    const bool is_link = capacity_mean(t, "lasting_link_load") >= load;
+    return load > 1 ? analysis_print("%s stays overloaded, at %s", is_link ? "a link" : "an agent",
+                                     capacity_load_text(load))
+                    : "an agent is overloaded in some runs, or for a long time";
+}
+
+const char *capacity_bias_text(const capacity_question *q, const capacity_policy *p)
+{
+    const capacity_try *limit = capacity_limit(q, p), *beyond = capacity_deciding(q, p);
+    const char *const notes[] = {limit->unreliable, beyond->unreliable, limit->network->start_note,
+                                 beyond->network->start_note};
+    for (size_t i = 0; i < G_N_ELEMENTS(notes); i++)
+        if (notes[i])
+            return notes[i];
+    return NULL;
+}
+
+/* "8 s", "12 min". */
+static const char *rounded_time_text(double seconds)
+{
+    return seconds < 300 ? analysis_print("%.0f s", ceil(seconds))
+                         : analysis_print("%.0f min", seconds / 60);
+}
+
+/* ---- collecting remarks ---------------------------------------------------------------------- */
+
+typedef struct remark_list {
+    GPtrArray *lines;
+    GHashTable *earlier;        /* the formats of the remarks on earlier years and searches */
+    GHashTable *current;        /* those of the search that is being described */
+    const capacity_answer *year;
+    analysis_results *results;
+} remark_list;
+
+/* Adds a remark, unless one of the same format was made before. Returns whether it did. */
+G_GNUC_PRINTF(2, 3) static bool add_remark(remark_list *list, const char *format, ...)
+{
+    if (g_hash_table_contains(list->earlier, format))
+        return false;
+    g_hash_table_add(list->current, (gpointer)format);
+    va_list args;
+    va_start(args, format);
+    g_autofree char *text = g_strdup_vprintf(format, args);
+    va_end(args);
+    g_ptr_array_add(list->lines, list->year->question->grows
+        ? g_strdup_printf("Year %u: %s", list->year->year, text) : g_steal_pointer(&text));
+    return true;
+}
+
+static void end_search_remarks(remark_list *list)
+{
+    GHashTableIter all;
+    gpointer format;
+    for (g_hash_table_iter_init(&all, list->current); g_hash_table_iter_next(&all, &format, NULL);)
+        g_hash_table_add(list->earlier, format);
+    g_hash_table_remove_all(list->current);
+}
+
+/* ---- a search without a satisfactory value --------------------------------------------------- */
+
+/* Is this metric about the same for another value that was tried? While an agent is overloaded, its
+ * full queue keeps the delay constant, which says nothing. */
+static bool hardly_changes(const capacity_policy *p, const capacity_try *nearest,
+                           const char *metric)
+{
+    static const double LITTLE = 0.05;
+    const double mean = capacity_mean(nearest, metric);
+    g_autoptr(GPtrArray) tried = capacity_tried(p);
+    ANALYSIS_EACH(const capacity_try, t, tried)
+        if (t != nearest && fabs(capacity_mean(t, metric) - mean) <= LITTLE * fabs(mean))
+            return capacity_mean(nearest, CAPACITY_LASTING_LOAD) < 1;
+    return false;
+}
+
+/* "loss 0.12 %, which hardly depends on home-agents.count"; empty if all requirements hold. */
+static char *unmet_metrics_text(const capacity_question *q, const capacity_policy *p,
+                                const capacity_try *t)
+{
+    GString *out = g_string_new(NULL);
+    ANALYSIS_EACH(const analysis_requirement, r, p->requirements) {
+        const analysis_metric_row *row = analysis_metric_row_find(r->metric);
+        const double mean = capacity_mean(t, r->metric);
+        if (analysis_requirement_allows(r, mean))
+            continue;
+        g_string_append_printf(out, "%s%s %s", out->len ? " and " : "", row->words,
+                               isnan(mean) ? "without a value"
+                                           : analysis_value_text(row->unit, mean));
+        if (hardly_changes(p, t, r->metric))
+            g_string_append_printf(out, ", which hardly depends on %s", q->key);
+    }
+    return g_string_free(out, FALSE);
+}
+
+static void remark_on_relaxed(remark_list *list, const capacity_policy *p)
+{
+    g_autofree char *limits = capacity_requirements_text(p->losses->requirements);
+    g_autofree char *values = capacity_range_text(list->year->question, &p->relaxed);
+    const bool is_firm = !p->relaxed.found || capacity_is_firm_answer(p, &p->relaxed);
+    add_remark(list, "Allowing for that loss as well (%s): %s%s.", limits,
+               is_firm ? "" : "probably ", p->relaxed.found ? values : "none either");
+}
+
+static void remark_on_none(remark_list *list, const capacity_policy *p)
+{
+    const capacity_question *q = list->year->question;
+    const capacity_try *t = capacity_nearest(p);
+    g_autofree char *unmet = unmet_metrics_text(q, p, t), *bottleneck = capacity_bottleneck(p);
+    if (*unmet)
+        add_remark(list, "%s %s %s.", t->value,
+                   q->values->len > 1 ? "comes closest, with" : "has", unmet);
+    if (bottleneck && add_remark(list, "Bottleneck: %s.", bottleneck) && p->losses)
+        capacity_loss_lines(p->losses, list->lines);
+    if (capacity_is_relaxed(p))
+        remark_on_relaxed(list, p);
+}
+
+/* ---- the values at the limit ----------------------------------------------------------------- */
+
+/* Unless the value is significantly enough: "Of 100 runs with 4, the worst had loss 5.1 %." */
+static void remark_on_worst_run(remark_list *list, const capacity_policy *p, const capacity_try *t)
+{
+    g_autoptr(GString) worst = g_string_new(NULL);
+    ANALYSIS_EACH(const analysis_requirement, r, p->requirements) {
+        const analysis_metric_row *row = analysis_metric_row_find(r->metric);
+        const double largest = capacity_largest(t, r->metric);
+        if (r->op[0] == '<' && !isnan(largest))
+            g_string_append_printf(worst, "%s%s %s", worst->len ? " and " : "", row->words,
+                                   analysis_value_text(row->unit, largest));
+    }
+    if (worst->len > 0 && !t->stated.is_significant && t->run_ids->len > 1)
+        add_remark(list, "Of %u runs with %s, the worst had %s.", t->run_ids->len, t->value,
+                   worst->str);
+}
+
+/* A value may fail although the table shows that its means satisfy all requirements. */
+static void remark_on_hidden_failure(remark_list *list, const capacity_policy *p,
+                                     const capacity_try *t)
+{
+    if (t->stated.holds || capacity_first_unmet(p, t))
+        return;
+    const char *why = t->fault ? capacity_fault_text(t) : capacity_caveat_text(t);
+    if (why)
+        add_remark(list, "With %s, the stated requirements hold, but %s.", t->value, why);
+}
+
+static void warn_of_doubts(remark_list *list, const capacity_policy *p, const capacity_try *t)
+{
+    const capacity_network *n = t->network;
+    const char *bias = capacity_bias_text(list->year->question, p);
+    if (t->caveat && (t->stated.holds || capacity_first_unmet(p, t)))
+        add_remark(list, "With %s, %s.", t->value, capacity_caveat_text(t));
+    if (t->stated.holds && capacity_mean(t, "busiest_load") > 1 && !n->has_downloads)
+        add_remark(list, "Warning: the requirements allow the busiest %s to be overloaded at "
+                   "times. 'busiest_load<100 %%' would rule that out.",
+                   capacity_noun(list->year->question));
+    if (t->is_unsettled)
+        add_remark(list, "The answer may still depend on the size of the sample, which understates "
+                   "what the agents can carry: --no-sample decides.");
+    if (!t->recovery && capacity_has_drifting_queues(list->results, t))
+        add_remark(list, "Queues had not reached steady state: a longer scenario.warm-up or "
+                   "duration may change this.");
+    if (!n->has_trace && n->started_s > n->warm_up_s + 0.05 * (n->end_s - n->warm_up_s))
+        add_remark(list, "Nodes are still starting until %g s, after the warm-up: a longer "
+                   "scenario.warm-up may change this.", n->started_s);
+    if (bias)
+        add_remark(list, "Warning: %s.", bias);
+}
+
+static void remark_on_search(remark_list *list, const capacity_policy *p, bool is_decisive)
+{
+    const capacity_question *q = list->year->question;
+    const capacity_try *t = p->stated.found ? capacity_limit(q, p) : capacity_nearest(p);
+    const capacity_try *beyond = p->stated.found ? capacity_deciding(q, p) : t;
+    if (!p->stated.found && !t->recovery)
+        remark_on_none(list, p);
+    remark_on_hidden_failure(list, p, beyond);
+    if (p->stated.found && is_decisive)
+        remark_on_worst_run(list, p, t);
+    if (beyond != t && !beyond->stated.is_significant)
+        add_remark(list, "More replications might show that %s will do%s too.", beyond->value,
+                   !q->crashes ? "" : t->recovery ? " after a crash" : " for a planned outage");
+    warn_of_doubts(list, p, t);
+    end_search_remarks(list);
+}
+
+/* ---- the crash ------------------------------------------------------------------------------- */
+
+/* "With 2, the crash of madrid leaves the busiest anchor at 107 % and a lasting loss of 3.1 %. Its
+ * sessions are without service for 5 s, and the requirements hold again after 12 min." */
+static const char *aftermath_text(const capacity_question *q, const capacity_try *t)
+{
+    const capacity_recovery *r = t->recovery;
+    const double load = capacity_mean(t, "busiest_load");
+    const char *again = isnan(r->holds_again_s)
+        ? analysis_print("do not hold again within %s", rounded_time_text(r->watched_s))
+        : analysis_print("hold again after %s", rounded_time_text(r->holds_again_s));
+    return analysis_print(
+        "With %s, the crash of %s leaves %sa lasting loss of %s. The outage, which does not count, "
+        "lasts %s, and the requirements %s.", t->value, t->failure->name,
+        isnan(load) ? "" : analysis_print("the busiest %s at %s and ", capacity_noun(q),
+                                          capacity_load_text(load)),
+        mean_share_text(t, "loss_ratio"), rounded_time_text(r->outage_s), again);
+}
+
+static void remark_on_failed_crash(remark_list *list, guint policy)
+{
+    const capacity_question *q = list->year->question;
+    const capacity_policy *p = capacity_crash_search(list->year, policy);
+    const capacity_try *first = capacity_first_crash(list->year, policy);
+    const capacity_try *nearest = capacity_nearest(p);
+    if (first && !first->stated.holds)
+        add_remark(list, "%s", aftermath_text(q, first));
+    if (p->stated.found)
+        return;
+    g_autofree char *bottleneck = capacity_bottleneck(p);
+    if (capacity_is_due_to_policy(p, nearest))
+        add_remark(list, "The policy is the cause: even with %s, it loads one %s to %s after the "
+                   "crash, while all together are at %s.", nearest->value, capacity_noun(q),
+                   capacity_load_text(capacity_mean(nearest, "busiest_load")),
+                   capacity_load_text(nearest->network->load));
+    else if (bottleneck)
+        add_remark(list, "Bottleneck after a crash: %s.", bottleneck);
+}
+
+/* The crash that the answer withstands, in the last year that has an answer. */
+static void remark_on_withstood_crash(remark_list *list, const GPtrArray *years, guint policy)
+{
+    for (guint year = years->len; year-- > 0;) {
+        const capacity_policy *p = capacity_crash_search(years->pdata[year], policy);
+        if (!p || !p->stated.found)
+            continue;
+        list->year = years->pdata[year];
+        const capacity_question *q = list->year->question;
+        g_hash_table_remove_all(list->earlier);
+        add_remark(list, "%s", aftermath_text(q, capacity_busiest(p, capacity_limit(q, p)->index)));
+        return;
+    }
+}
+
+GPtrArray *capacity_remarks(const GPtrArray *years, guint policy, analysis_results *results)
+{
+    g_autoptr(GHashTable) earlier = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) current = g_hash_table_new(g_str_hash, g_str_equal);
+    remark_list list = {.lines = g_ptr_array_new_with_free_func(g_free), .earlier = earlier,
+                        .current = current, .results = results};
+    remark_on_withstood_crash(&list, years, policy);
+    g_hash_table_remove_all(current);
+    ANALYSIS_EACH(const capacity_answer, a, years) {
+        const capacity_policy *crash = capacity_crash_search(a, policy);
+        list.year = a;
+        if (crash) {
+            remark_on_failed_crash(&list, policy);
+            remark_on_search(&list, crash, true);
+        }
+        remark_on_search(&list, a->policies->pdata[policy], !crash);
+    }
+    return list.lines;
+}
+
+/* ---- the requirements ------------------------------------------------------------------------ */
+
+GPtrArray *capacity_requirement_remarks(const GPtrArray *years)
+{
+    const capacity_answer *first = years->pdata[0];
+    const GPtrArray *requirements = first->question->requirements;
+    const char *noun = capacity_noun(first->question);
+    GPtrArray *lines = g_ptr_array_new_with_free_func(g_free);
+    bool on_loss = false, on_downloads = false;
+    ANALYSIS_EACH(const analysis_requirement, r, requirements) {
+        on_loss = on_loss || capacity_is_about(r, CAPACITY_LOSS_METRICS);
+        on_downloads = on_downloads || capacity_is_about(r, CAPACITY_DOWNLOAD_METRICS);
+    }
+    if (capacity_limit_on(requirements, "mean_load"))
+        g_ptr_array_add(lines, g_strdup_printf(
+            "mean_load averages over all %ss and over time. To limit the busiest %s at its peak, "
+            "require busiest_load.", noun, noun));
+    if (capacity_limit_on(requirements, "peak_load"))
+        g_ptr_array_add(lines, g_strdup_printf(
+            "peak_load averages the load of the busiest %s over time. To limit its peak, require "
+            "busiest_load.", noun));
+    if (on_loss && !on_downloads &&
+        capacity_nearest(first->policies->pdata[0])->network->has_downloads)
+        g_ptr_array_add(lines, g_strdup(
+            "Warning: elastic traffic slows down instead of losing packets, so loss does not "
+            "measure its service. Require a download time, such as 'download_time_mean<2 s'."));
+    return lines;
+}
