@@ -7,7 +7,7 @@
 static const double assumed_load = 0.8;
 enum { USUAL_ANCHORS = 4, MOST_ANCHORS = 1000 };
 
-/* The steps are small, so that the load stays high enough for rules to differ. */
+/* The steps are small, so that the load stays high enough for policies to differ. */
 static double round_capacity_up(double bps)
 {
     static const double steps[] = {1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10};
@@ -24,7 +24,7 @@ static double demand_at_site(const sim_fitted_demand *demand, guint site)
                          : demand->bps;
 }
 
-/* 0 if neither the user nor the measurements tell. */
+/* Returns 0 if neither the user nor the measurements give the number. */
 static guint known_anchors_at(const sim_fitted_demand *demand, const sim_fit_request *request,
                               guint site)
 {

@@ -5,7 +5,9 @@
 #include <string.h>
 
 #include "analysis/base/each.h"
-#include "sim/fit/notation.h"
+#include "sim/fit/texts.h"
+#include "sim/fit/times.h"
+#include "sim/fit/titles.h"
 
 /* The header and the first time must be among so many rows. */
 enum { HEAD_ROWS = 100 };
@@ -20,8 +22,10 @@ static const struct {
     [SIM_ROLE_START] = {"start", "(acct|session)?(start(ed)?|begin|login|connect(ed)?)" INSTANT
                                  "|timeunix|timeascii|connectedsince(timet)?"},
     [SIM_ROLE_END] = {"end", "(acct|session)?(stop(ped)?|end(ed)?|logout|disconnect(ed)?)" INSTANT},
-    [SIM_ROLE_DURATION] = {"duration", "(acct)?sessiontime|(time|stats|session)?(duration|length)"},
-    [SIM_ROLE_BYTES] = {"bytes", "(total)?(bytes|octets|volume)(total)?|total(transfer)?"},
+    [SIM_ROLE_DURATION] = {"duration", "(acct|total)?sessiontime|"
+                                       "(time|stats|session)?(dur(ation)?|length)"},
+    [SIM_ROLE_BYTES] = {"bytes", "(tot(al)?)?(bytes|octets|volume)(total)?|"
+                                 "total(transfer)?"},
     [SIM_ROLE_TIME] = {"time", "(unix|date)?time(stamp)?(utc|local)?|ts|t|epoch|seconds?|minutes?|"
                                "hours?|zeit|uhrzeit|zeitstempel|hora|heure"},
     [SIM_ROLE_NAME] = {"name", "(series|metric|site|location|region|pop|dc|city|host|instance|"
@@ -31,18 +35,30 @@ static const struct {
     [SIM_ROLE_DATE] = {"date", "date|day|datum|fecha"},
     [SIM_ROLE_END_DATE] = {NULL, "(stop|end)day"},
     [SIM_ROLE_UPDATE] = {NULL, "(acct|last)?update" INSTANT},
-    [SIM_ROLE_BYTES_IN] = {NULL, "(acct|stats)?" AMOUNT "(in(put|bound)?|up(load(ed)?|link)?|ul|rx|"
-                                 "received|rcvd?)" AMOUNT "(64)?"},
-    [SIM_ROLE_BYTES_OUT] = {NULL, "(acct|stats)?" AMOUNT "(out(put|bound)?|down(load(ed)?|link)?|"
-                                  "dl|tx|sent|transmitted|xmt)" AMOUNT "(64)?"},
+    [SIM_ROLE_BYTES_IN] = {NULL, "(acct|stats)?" AMOUNT "(in(put|bound)?|up(load(ed|s)?|link)?|ul|"
+                                 "rx|received|rcvd?)" AMOUNT "(64)?"},
+    [SIM_ROLE_BYTES_OUT] = {NULL, "(acct|stats)?" AMOUNT "(out(put|bound)?|dl|tx|sent|xmt|"
+                                  "down(load(ed|s)?|link)?|transmitted)" AMOUNT "(64)?"},
     [SIM_ROLE_GIGAWORDS_IN] = {NULL, "(acct)?inputgigawords"},
     [SIM_ROLE_GIGAWORDS_OUT] = {NULL, "(acct)?outputgigawords"},
-    [SIM_ROLE_SESSION_ID] = {NULL, "(acct)?sessionid"},
+    [SIM_ROLE_SESSION_ID] = {"id", "(acct)?sessionid"},
     [SIM_ROLE_UNIQUE_ID] = {NULL, "acctunique(session)?id"},
-    [SIM_ROLE_USER] = {NULL, "(user|client|peer|subscriber)(name|id)?|commonname|publickey|imsi"},
-    [SIM_ROLE_GATEWAY] = {NULL, "nasipaddress|(gateway|gw|anchor|upf|server)(name|id)?"},
+    [SIM_ROLE_USER] = {"user", "(user|client|peer|subscriber)(name|id)?|"
+                               "commonname|publickey|imsi"},
+    [SIM_ROLE_GATEWAY] = {"gateway", "nasipaddress|(gateway|gw|anchor|upf|server)(name|id)?"},
     [SIM_ROLE_CLIENT] = {NULL, "framedipaddress|trustedip|realaddress"},
+    [SIM_ROLE_UNIT] = {NULL, "units?"},
+    [SIM_ROLE_SITE] = {"site", NULL},
+    [SIM_ROLE_DIRECTION] = {"direction", NULL},
+    [SIM_ROLE_TRAFFIC] = {"traffic", NULL},
+    [SIM_ROLE_VOLUME] = {"volume", NULL},
+    [SIM_ROLE_COUNTER] = {"counter", NULL},
+    [SIM_ROLE_TOTAL] = {"total", NULL},
+    [SIM_ROLE_IGNORED] = {"ignore", NULL},
 };
+
+/* The ways to recognise a header, in the order in which they are tried. */
+typedef enum header_method { BY_TITLES, BY_NUMBERS, BY_VALUES, HEADER_METHODS } header_method;
 
 typedef struct header_search {
     sim_delimited *text;
@@ -50,16 +66,31 @@ typedef struct header_search {
     GRegex *patterns[SIM_ROLES];
 } header_search;
 
-bool sim_named_column_parse(const char *text, sim_named_column *named)
+const char *sim_role_name(sim_role role)
 {
-    for (sim_role role = SIM_ROLE_START; roles[role].option; role++) {
-        size_t n = strlen(roles[role].option);
-        if (strncmp(text, roles[role].option, n) == 0 && text[n] == '=' && text[n + 1]) {
-            *named = (sim_named_column){.role = role, .title = text + n + 1};
-            return true;
-        }
-    }
-    return false;
+    return roles[role].option;
+}
+
+bool sim_named_column_matches(const sim_named_column *named, const char *title)
+{
+    if (!strchr(named->title, '*'))
+        return g_ascii_strcasecmp(named->title, title) == 0;
+    g_autofree char *pattern = g_utf8_make_valid(named->title, -1);
+    g_autofree char *valid = g_utf8_make_valid(title, -1);
+    g_autofree char *lower_pattern = g_ascii_strdown(pattern, -1);
+    g_autofree char *lower_title = g_ascii_strdown(valid, -1);
+    return g_pattern_match_simple(lower_pattern, lower_title);
+}
+
+const char *sim_columns_titles(const sim_columns *columns)
+{
+    enum { MOST = 16 };
+    g_autoptr(GString) out = g_string_new(NULL);
+    for (int i = 0; i < (int)MIN(columns->all->len, MOST); i++)
+        g_string_append_printf(out, "%s`%s`", i > 0 ? ", " : "",
+                               sim_fit_title_text(sim_column_at(columns, i)->title, 40));
+    g_string_append(out, columns->all->len > MOST ? " and others" : "");
+    return g_intern_string(out->str);
 }
 
 void sim_columns_free(sim_columns *columns)
@@ -67,6 +98,7 @@ void sim_columns_free(sim_columns *columns)
     ANALYSIS_EACH_IN(sim_column, column, columns->all)
         g_free(column->title);
     g_array_unref(columns->all);
+    g_free(columns->time_above);
     g_free(columns);
 }
 
@@ -88,9 +120,13 @@ static bool title_matches(const GRegex *pattern, const char *title)
 
 static sim_role role_of_title(const header_search *search, const char *title)
 {
+    const sim_title_unit volume = sim_title_find_unit(title, SIM_DIMENSION_VOLUME);
+    const sim_title_unit time = sim_title_find_unit(title, SIM_DIMENSION_TIME);
     for (sim_role role = SIM_ROLE_START; role < SIM_ROLES; role++) {
-        g_autofree char *rest = NULL;
-        sim_unit_in_title(title, dimension_of_role(role), &rest);
+        if (!search->patterns[role])
+            continue;
+        g_autofree char *rest = sim_title_without_unit(
+            title, sim_role_counts_bytes(role) ? volume : time);
         /* A remark on a time, as in "Start (CET)", does not change its meaning. */
         if (role == SIM_ROLE_START || role == SIM_ROLE_END || role == SIM_ROLE_TIME)
             rest[strcspn(rest, "([")] = '\0';
@@ -104,7 +140,7 @@ static sim_role role_of_title(const header_search *search, const char *title)
 static double unit_of_column(const sim_column *column)
 {
     const sim_dimension dimension = dimension_of_role(column->role);
-    double unit = sim_unit_in_title(column->title, dimension, NULL);
+    double unit = sim_title_find_unit(column->title, dimension).size;
     /* RFC 2866, OpenVPN and ocserv define these in seconds and bytes. */
     const char *defined = dimension == SIM_DIMENSION_VOLUME
         ? "(?<!kilo|mega|giga|[kmg]|[kmg]i)(byte|octet)"
@@ -120,8 +156,12 @@ static bool names_column(const sim_named_column *named, const sim_column *column
     if (by_number && is_number)
         return number == i + 1;
     /* Only series have numbers as titles. A row of data must not be taken for the header. */
-    return (!is_number || named->role == SIM_ROLE_RATE) &&
-           g_ascii_strcasecmp(named->title, column->title) == 0;
+    if (is_number && named->role < SIM_ROLE_RATE)
+        return false;
+    /* A pattern for series does not take the time away. */
+    return sim_named_column_matches(named, column->title) &&
+           !(named->role >= SIM_ROLE_RATE && strchr(named->title, '*') &&
+             (column->role == SIM_ROLE_TIME || column->role == SIM_ROLE_DATE));
 }
 
 /* A role that the user gives to a column is taken from those that were recognised. */
@@ -135,15 +175,16 @@ static void apply_named_columns(sim_columns *columns, GArray *named, bool by_num
                 /* A known direction is kept, since its gigawords belong to it. */
                 if (name->role != SIM_ROLE_BYTES || !sim_role_counts_bytes(column->role))
                     column->role = name->role;
-                column->is_named = is_taken[name->role] = true;
+                column->is_named = true;
+                is_taken[name->role] = name->role <= SIM_ROLE_RATE;
             }
     }
     is_taken[SIM_ROLE_BYTES_IN] = is_taken[SIM_ROLE_BYTES_OUT] = is_taken[SIM_ROLE_BYTES];
-    is_taken[SIM_ROLE_START] |= is_taken[SIM_ROLE_TIME];
-    is_taken[SIM_ROLE_END] |= is_taken[SIM_ROLE_TIME];
-    is_taken[SIM_ROLE_DURATION] |= is_taken[SIM_ROLE_TIME];
     ANALYSIS_EACH_IN(sim_column, column, columns->all)
-        if (!column->is_named && is_taken[column->role])
+        if (!column->is_named && is_taken[SIM_ROLE_TIME] && column->role >= SIM_ROLE_START &&
+            column->role <= SIM_ROLE_DURATION)
+            column->role = SIM_ROLE_IGNORED;
+        else if (!column->is_named && is_taken[column->role])
             column->role = SIM_ROLE_NONE;
 }
 
@@ -162,7 +203,7 @@ static void mark_date_column(sim_columns *columns, sim_role role, sim_role date_
         date->role = date_role;
 }
 
-static void index_column_roles(sim_columns *columns)
+void sim_columns_index(sim_columns *columns)
 {
     for (sim_role role = 0; role < SIM_ROLES; role++)
         columns->first[role] = -1;
@@ -196,16 +237,17 @@ static sim_columns *columns_of_row(const header_search *search, const sim_row *r
     mark_date_column(columns, SIM_ROLE_START, SIM_ROLE_DATE);
     mark_date_column(columns, SIM_ROLE_END, SIM_ROLE_END_DATE);
     apply_named_columns(columns, search->named, by_number);
-    index_column_roles(columns);
+    sim_columns_index(columns);
     return columns;
 }
 
 /* ---- the header ----------------------------------------------------------------------------- */
 
-/* Does the row have a time where these columns expect one? */
+/* Does the row have a time or a duration where these columns expect one? */
 static bool is_data_row(const sim_columns *columns, const sim_row *row)
 {
-    static const sim_role timed[] = {SIM_ROLE_START, SIM_ROLE_END, SIM_ROLE_TIME};
+    static const sim_role timed[] = {SIM_ROLE_START, SIM_ROLE_END, SIM_ROLE_TIME,
+                                     SIM_ROLE_DURATION};
     for (size_t i = 0; i < G_N_ELEMENTS(timed) && row->n > 1; i++) {
         sim_notation notation = {0};
         double seconds;
@@ -223,18 +265,75 @@ static bool may_be_header(const sim_columns *columns)
            (columns->has_sessions || sim_columns_have(columns, SIM_ROLE_TIME));
 }
 
+/* Takes the columns with a date and a time of day in this row of data as the time of series, or as
+ * the start and end of sessions. */
+static bool recognise_time_by_value(sim_columns *columns, const sim_row *row)
+{
+    int times[2], n = 0;
+    for (int i = 0; i < (int)MIN(row->n, columns->all->len) && n < 2; i++)
+        if (sim_cell_is_date_time(row->cells[i]))
+            times[n++] = i;
+    if (n == 0 || row->n < 2 || row->n > columns->all->len)
+        return false;
+    const bool has_sessions = n == 2 || columns->has_sessions;
+    sim_column_at(columns, times[0])->role = has_sessions ? SIM_ROLE_START : SIM_ROLE_TIME;
+    if (n == 2)
+        sim_column_at(columns, times[1])->role = SIM_ROLE_END;
+    sim_columns_index(columns);
+    return true;
+}
+
+/* If no title is known, the header is the row above the first one with a date and a time. */
+static sim_columns *search_header_by_values(const header_search *search, char separator,
+                                            GError **error)
+{
+    g_autoptr(sim_columns) above = NULL;
+    const sim_row *row;
+    if (!sim_delimited_restart(search->text, separator, error))
+        return NULL;
+    for (int i = 0; i < HEAD_ROWS && (row = sim_delimited_next(search->text, error)); i++) {
+        if (!above)
+            above = columns_of_row(search, row, separator, false, false);
+        if (recognise_time_by_value(above, row))
+            return g_steal_pointer(&above);
+        sim_columns_free(above);
+        above = columns_of_row(search, row, separator, true, false);
+    }
+    return NULL;
+}
+
+/* In some logs each row begins with its type, and the header has a further cell before that. */
+static void drop_header_marker(sim_columns *header, const sim_row *row)
+{
+    if (header->all->len != row->n + 1 ||
+        strcmp(sim_column_at(header, 1)->title, row->cells[0]) != 0)
+        return;
+    g_free(sim_column_at(header, 0)->title);
+    g_array_remove_index(header->all, 0);
+    sim_columns_index(header);
+}
+
 /* The header is the last row with known titles before the first row of data. Rows above it, such
  * as a title or `sep=;`, are skipped. NULL if there is none, or with *error. */
 static sim_columns *search_header(const header_search *search, char separator, bool by_number,
                                   GError **error)
 {
     g_autoptr(sim_columns) header = NULL;
+    g_autofree char *time_above = NULL;
     const sim_row *row;
     if (!sim_delimited_restart(search->text, separator, error))
         return NULL;
     for (int i = 0; i < HEAD_ROWS && (row = sim_delimited_next(search->text, error)); i++) {
-        if (header && is_data_row(header, row))
+        if (header)
+            drop_header_marker(header, row);
+        if (header && is_data_row(header, row)) {
+            header->time_above = g_steal_pointer(&time_above);
             return g_steal_pointer(&header);
+        }
+        if (sim_cell_is_date_time(sim_row_text(row, 1))) {
+            g_free(time_above);
+            time_above = g_strdup(row->cells[1]);
+        }
         g_autoptr(sim_columns) untitled = columns_of_row(search, row, separator, false, by_number);
         if (may_be_header(untitled) && is_data_row(untitled, row))
             return g_steal_pointer(&untitled);
@@ -252,10 +351,13 @@ static sim_columns *search_header(const header_search *search, char separator, b
 static sim_columns *try_separators(const header_search *search, GError **error)
 {
     g_autoptr(GError) first_error = NULL;
-    for (int by_number = 0; by_number <= 1; by_number++)
+    for (header_method method = 0; method < HEADER_METHODS; method++)
         for (const char *separator = "\t;,| "; *separator; separator++) {
             g_autoptr(GError) cause = NULL;
-            sim_columns *columns = search_header(search, *separator, by_number, &cause);
+            const bool by_number = method == BY_NUMBERS;
+            sim_columns *columns = method == BY_VALUES
+                ? search_header_by_values(search, *separator, &cause)
+                : search_header(search, *separator, by_number, &cause);
             if (columns) {
                 for (guint i = 0; i < columns->all->len; i++)
                     ANALYSIS_EACH_IN(sim_named_column, name, search->named)
@@ -280,11 +382,13 @@ sim_columns *sim_columns_find(sim_delimited *text, GArray *named, GError **error
 {
     header_search search = {.text = text, .named = named};
     for (sim_role role = SIM_ROLE_START; role < SIM_ROLES; role++) {
+        if (!roles[role].pattern)
+            continue;
         g_autofree char *whole = g_strdup_printf("^(%s)$", roles[role].pattern);
         search.patterns[role] = g_regex_new(whole, G_REGEX_RAW, 0, NULL);
     }
     sim_columns *columns = try_separators(&search, error);
     for (sim_role role = SIM_ROLE_START; role < SIM_ROLES; role++)
-        g_regex_unref(search.patterns[role]);
+        g_clear_pointer(&search.patterns[role], g_regex_unref);
     return columns;
 }

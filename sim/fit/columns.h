@@ -4,58 +4,38 @@
 #pragma once
 
 #include "sim/fit/delimited.h"
-
-typedef enum sim_role {
-    SIM_ROLE_NONE,
-    /* The user can give columns these roles. */
-    SIM_ROLE_START,
-    SIM_ROLE_END,
-    SIM_ROLE_DURATION,
-    SIM_ROLE_BYTES,             /* several columns are added */
-    SIM_ROLE_TIME,
-    SIM_ROLE_NAME,              /* several columns are joined to the name of a series */
-    SIM_ROLE_RATE,
-    SIM_ROLE_DATE,              /* beside a column with the time of day */
-    /* These are only recognised by their titles. */
-    SIM_ROLE_END_DATE,
-    SIM_ROLE_UPDATE,
-    SIM_ROLE_BYTES_IN,
-    SIM_ROLE_BYTES_OUT,
-    SIM_ROLE_GIGAWORDS_IN,
-    SIM_ROLE_GIGAWORDS_OUT,
-    SIM_ROLE_SESSION_ID,
-    SIM_ROLE_UNIQUE_ID,
-    SIM_ROLE_USER,
-    SIM_ROLE_GATEWAY,
-    SIM_ROLE_CLIENT,            /* its address */
-    SIM_ROLES
-} sim_role;
-
-/* A value of --column. */
-typedef struct sim_named_column {
-    sim_role role;
-    const char *title;          /* or the column's number, from 1 */
-    bool found;                 /* in any file so far */
-} sim_named_column;
+#include "sim/fit/request.h"
 
 typedef struct sim_column {
     char *title;
     sim_role role;
-    bool is_named;              /* by the user */
+    bool is_named;              /* The user has assigned the role. */
     double unit;                /* that the title states, for the role's dimension; or 0 */
+    /* The readers of rows set the members below. */
+    bool holds_series, is_label;
+    bool has_cell_units;
+    double bytes;               /* the sum of a column of sessions */
 } sim_column;
 
 typedef struct sim_columns {
     char separator;
-    int64_t header_line;        /* data follow it */
-    bool has_sessions;          /* otherwise series */
+    int64_t header_line;        /* The data follow this line. */
+    bool has_sessions;          /* Otherwise the file holds series. */
     GArray *all;                /* sim_column */
     int first[SIM_ROLES];       /* the first column with each role, or -1 */
+    char *time_above;           /* the last date and time above the header, or NULL */
 } sim_columns;
 
-/* Parses ROLE=TITLE, which must outlive *named. */
-bool sim_named_column_parse(const char *text, sim_named_column *named);
-/* named: sim_named_column. NULL with *error. */
+/* Returns the name of a role that the user can assign, such as "start". */
+const char *sim_role_name(sim_role role);
+/* Does the user mean this title? Case does not matter, and * stands for any text. */
+bool sim_named_column_matches(const sim_named_column *named, const char *title);
+/* Returns the first titles, for a message. The text is kept until the program ends. */
+const char *sim_columns_titles(const sim_columns *columns);
+/* Updates `first` after roles have changed. */
+void sim_columns_index(sim_columns *columns);
+
+/* named: sim_named_column, whose `found` is set. Returns NULL with *error. */
 sim_columns *sim_columns_find(sim_delimited *text, GArray *named, GError **error);
 void sim_columns_free(sim_columns *columns);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(sim_columns, sim_columns_free)

@@ -3,9 +3,14 @@
 #include "sim/fit/demand.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/base/each.h"
 #include "analysis/base/format.h"
+#include "sim/fit/column_report.h"
+#include "sim/fit/hour_check.h"
+#include "sim/fit/series_report.h"
+#include "sim/fit/session_check.h"
 
 /* For a series without sessions. Accounting data of a hotspot and the flows of a backbone both had
  * a spread of 1.0 to 1.2. */
@@ -20,7 +25,6 @@ typedef struct demand_fit {
     const sim_fit_request *request;
     sim_fit_texts *texts;
     sim_fitted_demand *demand;
-    sim_period series_period;
     sim_session_hour hour;      /* its rates are empty if no sessions were measured */
 } demand_fit;
 
@@ -30,28 +34,25 @@ void sim_fitted_demand_free(sim_fitted_demand *demand)
     g_free(demand);
 }
 
-static bool choose_hours(const demand_fit *fit, const sim_file_clock *clock,
-                         sim_hour_choice *choice, GError **error)
+static bool has_given_hour(const demand_fit *fit)
 {
-    return sim_hour_choice_parse(fit->request->hour, clock, choice) ||
-           sim_fit_fail(error, "--hour: expected a full quarter of an hour, such as 20:00 or "
-                        "`2026-03-04 20:15`, found `%s`", fit->request->hour);
+    return fit->request->hour.kind != SIM_HOUR_ANY;
 }
 
 static bool fail_without_traffic(const demand_fit *fit, sim_period span,
                                  const sim_file_clock *clock, GError **error)
 {
     g_autofree char *text = sim_period_text(span, clock);
-    if (!fit->request->hour)
+    if (!has_given_hour(fit))
         return sim_fit_fail(error, "new: the measurements (%s) show no traffic", text);
-    return sim_fit_fail(error, "--hour: the measurements (%s) show no traffic in the hour from %s",
-                        text, fit->request->hour);
+    return sim_fit_fail(error, "--hour: the measurements (%s) show no traffic in that hour", text);
 }
 
 static void report_busy_hour(const demand_fit *fit, sim_period period, const sim_file_clock *clock)
 {
     g_autofree char *text = sim_period_text(period, clock);
-    sim_fit_report(fit->texts, "busy hour", "%s%s", text, fit->request->hour ? " (--hour)" : "");
+    fit->demand->busy_hour = period;
+    sim_fit_report(fit->texts, "busy hour", "%s%s", text, has_given_hour(fit) ? " (--hour)" : "");
     if (period.length_s < SIM_HOUR_S)
         sim_fit_warn(fit->texts, "the measurements cover less than an hour, and may have missed "
                      "the busy hour");
@@ -59,38 +60,28 @@ static void report_busy_hour(const demand_fit *fit, sim_period period, const sim
 
 /* ---- series --------------------------------------------------------------------------------- */
 
-static void check_series_samples(const demand_fit *fit)
+static void report_series_peak(const demand_fit *fit)
 {
-    const sim_throughputs *series = fit->data->series;
-    int64_t most_samples = 0, missing = 0;
-    bool all_rise = true;
-    ANALYSIS_EACH(const sim_throughput, one, series->all) {
-        all_rise &= one->falls <= one->rises / 100;
-        most_samples = MAX(most_samples, one->rises > 0 ? one->samples : 0);
-        missing += isnan(one->mean_bps) != 0;
-    }
-    if (all_rise && most_samples >= 12)
-        sim_fit_warn(fit->texts, "the series only rise, as counters do. They were read as rates; "
-                     "if they are counters, export their rate instead");
-    if (most_samples > 1 &&
-        (double)(most_samples - 1) * 2 * SIM_HOUR_S <= series->last_s - series->first_s)
-        sim_fit_warn(fit->texts, "the samples are hours apart on average, so the true busy hour "
-                     "may be higher: export them at a finer resolution");
-    if (missing > 0)
-        sim_fit_warn(fit->texts, "%" G_GINT64_FORMAT " of %u series have no sample in the busy "
-                     "hour, and count as idle", missing, series->all->len);
+    const sim_throughputs *all = fit->data->series;
+    double highest_bps = 0;
+    ANALYSIS_EACH(const sim_throughput, series, all->counted)
+        highest_bps += sim_series_in_period(all, series, fit->demand->busy_hour,
+                                            SIM_SPIKES_KEPT).highest_bps;
+    if (sim_series_show_peak(all))
+        sim_fit_report(fit->texts, "peak", "%s (+%.0f %%), the sum of the highest samples of that "
+                       "hour", sim_fit_rate_text(highest_bps),
+                       fmax(100 * (highest_bps / fit->demand->bps - 1), 0));
+    else
+        sim_fit_report(fit->texts, "peak", "unknown: that hour has too few samples");
 }
 
 static void report_series_level(const demand_fit *fit)
 {
-    double highest_bps = 0;
     bool has_directions = false;
-    ANALYSIS_EACH(const sim_throughput, one, fit->data->series->all) {
-        highest_bps += one->highest_bps;
-        has_directions |= sim_title_has_direction(one->title);
-    }
+    ANALYSIS_EACH(const sim_throughput, series, fit->data->series->counted)
+        has_directions |= series->directions && !(series->doubts >> SIM_DOUBT_ONE_DIRECTION & 1);
     const sim_fitted_demand *demand = fit->demand;
-    const guint n = fit->data->series->all->len;
+    const guint n = fit->data->series->counted->len;
     sim_fit_report(fit->texts, "throughput", "%s%s%s", sim_fit_rate_text(demand->bps),
                    n > 1 ? analysis_print(", the sum of %u series", n) : "",
                    has_directions ? " (directions are added)" : "");
@@ -102,17 +93,13 @@ static void report_series_level(const demand_fit *fit)
     }
     if (demand->gateways > 0)
         sim_fit_report(fit->texts, "", "%u gateways at one site (see --series)", demand->gateways);
-    sim_fit_report(fit->texts, "peak", "%s (+%.0f %%), the sum of the highest samples of that hour",
-                   sim_fit_rate_text(highest_bps), fmax(100 * (highest_bps / demand->bps - 1), 0));
+    report_series_peak(fit);
 }
 
 static bool group_series(demand_fit *fit, GError **error)
 {
-    sim_series_kind kind = fit->data->series_kind;
-    ANALYSIS_EACH(const sim_throughput, one, fit->data->series->all)
-        if (kind == SIM_SERIES_BY_TITLE && sim_title_names_user(one->title))
-            kind = SIM_SERIES_SESSIONS;
-    g_autoptr(GPtrArray) sites = sim_sites_of_series(fit->data->series, kind);
+    const sim_series_kind kind = fit->data->series->kind;
+    g_autoptr(GPtrArray) sites = sim_sites_of_series(fit->data->series);
     guint n = 0;
     ANALYSIS_EACH(const sim_measured_site, site, sites) {
         fit->demand->bps += site->bps;
@@ -133,18 +120,20 @@ static bool group_series(demand_fit *fit, GError **error)
 
 static bool fit_series_level(demand_fit *fit, GError **error)
 {
-    sim_throughputs *series = fit->data->series;
+    const sim_throughputs *all = fit->data->series;
     const sim_file_clock *clock = &fit->data->series_clock;
-    sim_hour_choice choice;
-    if (!choose_hours(fit, clock, &choice, error))
-        return false;
-    if (!sim_throughputs_hour(series, &choice, &fit->series_period))
-        return fail_without_traffic(
-            fit, (sim_period){series->first_s, series->last_s - series->first_s}, clock, error);
-    check_series_samples(fit);
+    const sim_hour_choice choice = sim_hour_choice_of(&fit->request->hour, clock);
+    const sim_series_hour hour = sim_series_busy_hour(all, &choice, SIM_SPIKES_KEPT);
+    if (hour.bps < 1)
+        return fail_without_traffic(fit, (sim_period){all->first_s, all->last_s - all->first_s},
+                                    clock, error);
+    ANALYSIS_EACH(sim_throughput, series, all->all)
+        series->mean_bps = sim_series_in_period(all, series, hour.period, SIM_SPIKES_KEPT).mean_bps;
     if (!group_series(fit, error))
         return false;
-    report_busy_hour(fit, fit->series_period, clock);
+    sim_series_report(all, hour.bps, fit->texts);
+    sim_hour_check(all, hour, &choice, clock, fit->request->outliers, fit->texts);
+    report_busy_hour(fit, hour.period, clock);
     report_series_level(fit);
     return true;
 }
@@ -157,16 +146,16 @@ static bool find_session_hour(demand_fit *fit, GError **error)
 {
     const sim_measurements *data = fit->data;
     sim_hour_choice choice = {0};
-    if (!data->series && !choose_hours(fit, &data->sessions_clock, &choice, error))
-        return false;
+    if (!data->series)
+        choice = sim_hour_choice_of(&fit->request->hour, &data->sessions_clock);
     if (!sim_measured_sessions_hour(data->sessions, &choice, &fit->hour))
         return fail_without_traffic(fit, sim_measured_sessions_span(data->sessions),
                                     &data->sessions_clock, error);
     sim_session_hour same;
-    choice = (sim_hour_choice){.kind = SIM_HOUR_ONE, .start_s = fit->series_period.start_s};
+    choice = (sim_hour_choice){.kind = SIM_HOUR_ONE, .start_s = fit->demand->busy_hour.start_s};
     if (data->series && fit->hour.period.length_s == SIM_HOUR_S &&
         sim_measured_sessions_hour(data->sessions, &choice, &same) &&
-        same.rates.all_bps >= (fit->request->hour ? 0.05 : 0.7) * fit->hour.rates.all_bps)
+        same.rates.all_bps >= (has_given_hour(fit) ? 0.05 : 0.7) * fit->hour.rates.all_bps)
         fit->hour = same;
     return true;
 }
@@ -174,6 +163,9 @@ static bool find_session_hour(demand_fit *fit, GError **error)
 static void fit_session_level(const demand_fit *fit)
 {
     const sim_session_hour *hour = &fit->hour;
+    sim_columns_report_traffic(fit->texts, hour->rates.all_bps, hour->first_column_bps);
+    sim_sessions_check_hour(fit->data->sessions, hour, fit->request, &fit->data->sessions_clock,
+                            fit->texts);
     if (fit->data->series) {
         g_autofree char *text = sim_period_text(hour->period, &fit->data->sessions_clock);
         sim_fit_report(fit->texts, "sessions' hour", "%s: %s sessions with %s", text,
@@ -185,7 +177,7 @@ static void fit_session_level(const demand_fit *fit)
     report_busy_hour(fit, hour->period, &fit->data->sessions_clock);
     sim_fit_report(fit->texts, "throughput", "%s", sim_fit_rate_text(hour->rates.all_bps));
     const sim_period starts = sim_measured_sessions_span(fit->data->sessions);
-    if (fit->request->hour && starts.length_s > 0 &&
+    if (has_given_hour(fit) && starts.length_s > 0 &&
         starts.start_s + starts.length_s < hour->period.start_s + hour->period.length_s / 2)
         sim_fit_warn(fit->texts, "no session of the file begins in the second half of that hour or "
                      "later. If the export ends there, the throughput is too low");
@@ -249,7 +241,8 @@ static void fit_rate_spread(const demand_fit *fit)
         demand->spread_from = "ASSUMED: the heaviest tenth has 43 % of the traffic";
         sim_fit_report(fit->texts, "heaviest tenth", "43 %% of the traffic (ASSUMED)");
         sim_fit_warn(fit->texts, "a series does not show the sizes of sessions, on which the "
-                     "differences between rules depend: add rows of sessions with a second --from");
+                     "differences between policies depend: add rows of sessions with a second "
+                     "--from");
         return;
     }
     /* A run draws rates for the sessions that are present or arrive, and for some spare ones. */
@@ -266,11 +259,15 @@ static void fit_rate_spread(const demand_fit *fit)
         sim_fit_report(fit->texts, "variation", "few sessions carry the traffic, so runs differ in "
                        "throughput by %.0f %% (standard deviation), and may need more anchors than "
                        "the measured hour did", 100 * variation);
-    if (rates->all_sessions < 30)
+    if (rates->all_sessions < 30) {
         sim_fit_warn(fit->texts, "few sessions were present, so the spread of rates is uncertain");
-    else if (fit->hour.largest_share > 0.25)
-        sim_fit_warn(fit->texts, "one session has %.0f %% of the bytes of the busy hour: check its "
-                     "counters, or choose another --hour", 100 * fit->hour.largest_share);
+    } else if (fit->hour.largest_share > 0.25) {
+        g_autofree char *start = sim_period_text((sim_period){fit->hour.largest_start_s, 1},
+                                                 &fit->data->sessions_clock);
+        sim_fit_warn(fit->texts, "one session, which begins at %.*s, has %.0f %% of the bytes of "
+                     "the busy hour: check its counters, or choose another --hour",
+                     (int)(strstr(start, " to ") - start), start, 100 * fit->hour.largest_share);
+    }
 }
 
 sim_fitted_demand *sim_demand_fit(const sim_measurements *data, const sim_fit_request *request,

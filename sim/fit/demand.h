@@ -4,11 +4,14 @@
 #pragma once
 
 #include "sim/fit/measurements.h"
+#include "sim/fit/sites.h"
+#include "sim/fit/spread.h"
 
 /* With a steady start, this is enough for the agents' estimates of their loads to settle. */
 enum { SIM_FITTED_WARM_UP_S = 90 };
 
 typedef struct sim_fitted_demand {
+    sim_period busy_hour;
     double bps, sessions, length_s;
     sim_spread spread;
     sim_rate_histogram measured;    /* the rates of sessions; empty if none were measured */

@@ -5,6 +5,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "sim/fit/times.h"
+
 enum { DAY_S = 86400 };
 
 sim_file_clock sim_file_clock_of(const sim_notation *notation)
@@ -14,16 +16,22 @@ sim_file_clock sim_file_clock_of(const sim_notation *notation)
                             .is_known = notation->zone || notation->has_offset};
 }
 
-bool sim_hour_choice_parse(const char *text, const sim_file_clock *clock, sim_hour_choice *choice)
+bool sim_hour_request_read(const char *text, sim_hour_request *hour)
 {
-    *choice = (sim_hour_choice){.zone = clock->zone};
-    if (!text)
-        return true;
-    sim_notation notation = {.zone = clock->zone};
-    if (!strchr(text, ':') || sim_cell_time(&notation, text, 0, &choice->start_s) != SIM_CELL_VALUE)
+    sim_notation notation = {0};
+    if (!strchr(text, ':') || sim_cell_time(&notation, text, 0, &hour->start_s) != SIM_CELL_VALUE)
         return false;
-    choice->kind = choice->start_s < DAY_S ? SIM_HOUR_DAILY : SIM_HOUR_ONE;
-    return !*notation.date_order.doubt && fmod(choice->start_s, SIM_QUARTER_S) == 0;
+    hour->kind = hour->start_s < DAY_S ? SIM_HOUR_DAILY : SIM_HOUR_ONE;
+    hour->is_utc = notation.has_offset;
+    return !*notation.date_order.doubt && fmod(hour->start_s, SIM_QUARTER_S) == 0;
+}
+
+sim_hour_choice sim_hour_choice_of(const sim_hour_request *hour, const sim_file_clock *clock)
+{
+    const bool is_local = hour->kind == SIM_HOUR_ONE && !hour->is_utc;
+    return (sim_hour_choice){
+        .kind = hour->kind, .zone = clock->zone,
+        .start_s = is_local ? sim_local_to_utc(clock->zone, hour->start_s) : hour->start_s};
 }
 
 bool sim_hour_is_allowed(const sim_hour_choice *choice, double start_s)

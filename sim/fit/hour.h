@@ -18,16 +18,17 @@ typedef struct sim_period {
     double start_s, length_s;
 } sim_period;
 
-/* The hours that may be chosen. */
+/* The hours that may be chosen, on the clock of a file. */
 typedef struct sim_hour_choice {
-    enum { SIM_HOUR_ANY, SIM_HOUR_DAILY, SIM_HOUR_ONE } kind;
+    sim_hour_kind kind;
     double start_s;             /* for SIM_HOUR_DAILY, since midnight */
     GTimeZone *zone;            /* borrowed */
 } sim_hour_choice;
 
 sim_file_clock sim_file_clock_of(const sim_notation *notation);
-/* Parses the value of --hour, which may be NULL. */
-bool sim_hour_choice_parse(const char *text, const sim_file_clock *clock, sim_hour_choice *choice);
+/* Reads a full quarter of an hour, such as 20:00 or "2026-03-04 20:15". */
+bool sim_hour_request_read(const char *text, sim_hour_request *hour);
+sim_hour_choice sim_hour_choice_of(const sim_hour_request *hour, const sim_file_clock *clock);
 bool sim_hour_is_allowed(const sim_hour_choice *choice, double start_s);
 /* Such as "2026-03-04 20:00 to 21:00 UTC". g_free. */
 char *sim_period_text(sim_period period, const sim_file_clock *clock);

@@ -1,20 +1,20 @@
-/* Reads all files of --from, and reports which rows and columns were used.
+/* Reads and checks all files of a request, and reports which rows and columns were used.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
 
-#include "sim/fit/fit.h"
-#include "sim/fit/series_names.h"
+#include "sim/fit/hour.h"
+#include "sim/fit/series.h"
 #include "sim/fit/sessions.h"
+#include "sim/fit/texts.h"
 
 typedef struct sim_measurements {
     sim_measured_sessions *sessions;    /* NULL if no file has this shape */
     sim_throughputs *series;            /* likewise */
     sim_file_clock sessions_clock, series_clock;
-    sim_series_kind series_kind;
 } sim_measurements;
 
-/* NULL with *error. */
+/* Returns NULL with *error. */
 sim_measurements *sim_measurements_read(const sim_fit_request *request, sim_fit_texts *texts,
                                         GError **error);
 void sim_measurements_free(sim_measurements *data);

@@ -1,10 +1,11 @@
-/* Numbers with decimal commas, thousands separators and units. See notation.h.
- * SPDX-License-Identifier: GPL-3.0-or-later */
+/* See numbers.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/fit/numbers.h"
 
 #include <math.h>
 #include <string.h>
 
-#include "sim/fit/notation.h"
+#include "sim/units/measured.h"
 
 enum { MAX_DIGITS = 60 };
 
@@ -16,15 +17,6 @@ bool sim_cell_is_empty(const char *cell)
         if (g_ascii_strcasecmp(cell, words[i]) == 0)
             return true;
     return false;
-}
-
-void sim_convention_doubt(const sim_notation *notation, sim_convention *convention,
-                          const char *cell)
-{
-    if (*convention->doubt)
-        return;
-    g_strlcpy(convention->doubt, cell, sizeof convention->doubt);
-    convention->doubt_line = notation->line;
 }
 
 /* The length in bytes of a blank of any width, or of an apostrophe, which all group digits. */
@@ -122,18 +114,26 @@ static const char *take_cell_number(sim_notation *notation, const char *cell, do
     return fabs(*value) < 1e30 ? at : NULL;
 }
 
-sim_cell_state sim_cell_quantity(sim_notation *notation, const char *cell, sim_dimension dimension,
-                                 double unit, double *value)
+sim_cell_state sim_cell_number(sim_notation *notation, const char *cell, double *value,
+                               const char **unit)
 {
     if (sim_cell_is_empty(cell))
         return SIM_CELL_EMPTY;
-    const char *own_unit = take_cell_number(notation, cell, value);
-    if (!own_unit || strpbrk(own_unit, "0123456789"))
-        return SIM_CELL_BAD;
+    *unit = take_cell_number(notation, cell, value);
+    return *unit && !strpbrk(*unit, "0123456789") ? SIM_CELL_VALUE : SIM_CELL_BAD;
+}
+
+sim_cell_state sim_cell_quantity(sim_notation *notation, const char *cell, sim_dimension dimension,
+                                 double unit, double *value)
+{
+    const char *own_unit;
+    const sim_cell_state state = sim_cell_number(notation, cell, value, &own_unit);
+    if (state != SIM_CELL_VALUE)
+        return state;
     if (*own_unit)
         unit = sim_measured_unit_size(own_unit, dimension);
     else if (unit == 0)
-        unit = notation->units[dimension];
+        unit = notation->units[dimension].size;
     if (unit == 0 && *own_unit)
         return SIM_CELL_ODD_UNIT;
     if (unit == 0 && *value != 0)

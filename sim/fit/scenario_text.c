@@ -6,8 +6,8 @@
 
 #include "analysis/base/each.h"
 #include "analysis/base/format.h"
-#include "sim/fit/scenario_lines.h"
 #include "sim/common/say.h"
+#include "sim/fit/scenario_lines.h"
 
 /* A run of this many sessions takes about a second. Larger networks get a sample. */
 enum { MANY_SESSIONS = 10000 };
@@ -15,6 +15,7 @@ enum { MANY_SESSIONS = 10000 };
 typedef struct fitted_text {
     const sim_fitted_demand *demand;
     const sim_fitted_anchors *anchors;
+    sim_fit_approximations approximations;
     GString *out;
 } fitted_text;
 
@@ -26,24 +27,34 @@ static void put_comment_lines(GString *out, const char *text)
             g_string_append_printf(out, "# %s\n", *line);
 }
 
-static void put_fitted_head(const fitted_text *t, const char *path, sim_fit_texts *texts)
+bool sim_fitted_is_large(const sim_fit_result *fit)
 {
+    return fit->demand->sessions >= MANY_SESSIONS;
+}
+
+/* Runs of a small network are quick and differ much, so it gets more replications. */
+char *sim_fitted_next_command(const sim_fit_result *fit, const char *path)
+{
+    return g_strdup_printf(
+        "mip6sim compare %s %s-p %s", sim_cli_quote(path), sim_fitted_is_large(fit) ? "" : "-r 20 ",
+        fit->demand->sites ? "assign:nearest-with-room,assign:least-load"
+                           : "assign:round-robin,assign:least-load,assign:better-of-two");
+}
+
+static void put_fitted_head(const fitted_text *t, const sim_fit_result *fit, const char *path)
+{
+    const sim_fit_texts *texts = fit->texts;
     const bool has_sites = t->demand->sites;
     g_autofree char *name = g_path_get_basename(path);
+    g_autofree char *compare = sim_fitted_next_command(fit, name);
     guint most = 0;
     for (guint i = 0; i < (has_sites ? t->demand->sites->len : 1); i++)
         most = MAX(most, t->anchors->counts[i]);
-    const char *rules = has_sites ? "assign:nearest-with-room,assign:least-load"
-                                  : "assign:round-robin,assign:least-load,assign:better-of-two";
-    /* Runs of a small network differ much, and are quick. */
-    g_autofree char *options = g_strconcat(t->demand->sessions < MANY_SESSIONS ? "-r 20 " : "",
-                                           "-p ", rules, NULL);
-    texts->next = g_strdup_printf("mip6sim compare %s %s", sim_cli_quote(path), options);
     const char *file = sim_cli_quote(name);
     g_string_append(t->out, "# The busy hour of measured demand, fitted by `mip6sim new --from`.\n"
                             "# Anchors are home agents here, and sessions are mobile nodes.\n#\n");
     put_comment_lines(t->out, texts->report->str);
-    ANALYSIS_EACH(const char, warning, texts->warnings) {
+    ANALYSIS_EACH(const char, warning, texts->public_warnings) {
         g_autoptr(GString) text = g_string_new(NULL);
         g_autofree char *clean = sim_cli_clean(warning, "");
         sim_cli_add_line(text, 20, "warning", clean);
@@ -51,9 +62,9 @@ static void put_fitted_head(const fitted_text *t, const char *path, sim_fit_text
     }
     g_string_append_printf(
         t->out, "#\n# The measurements do not give the values marked ASSUMED: correct them. Then:\n"
-        "#\n#   mip6sim compare %s %s\n#   mip6sim plan %s --vary %s..%u%s --failures %s "
+        "#\n#   %s\n#   mip6sim plan %s --vary %s..%u%s --failures %s "
         "--require 'loss_ratio<0.1 %%'\n",
-        file, options, file, has_sites ? "'site *.agents=1" : "home-agents.count=2", 2 * most + 4,
+        compare, file, has_sites ? "'site *.agents=1" : "home-agents.count=2", 2 * most + 4,
         has_sites ? "'" : "", has_sites ? "site" : "1");
 }
 
@@ -82,8 +93,8 @@ static guint cells_of_site(const sim_measured_site *site, double all_bps, guint 
     return (guint)fmax(round(site->bps / all_bps * cells), 1);
 }
 
-/* Sessions are spread evenly over the cells, which they fill in turn. The fewest cells that give
- * each site its share within two points are therefore best. */
+/* Sessions are assigned to the cells round-robin, so many cells would fill unevenly. This returns
+ * the fewest cells that give each site its share of the traffic within two percentage points. */
 static guint cells_for_shares(const sim_fitted_demand *demand)
 {
     guint cells = demand->sites->len;
@@ -122,29 +133,22 @@ static guint put_fitted_sites(const fitted_text *t)
     return first;
 }
 
-static void put_fitted_sessions(const fitted_text *t, sim_fit_texts *texts)
+static void put_fitted_sessions(const fitted_text *t)
 {
     const sim_fitted_demand *demand = t->demand;
     GString *out = t->out;
     g_string_append(out, "\n[mobile-nodes]\n");
     sim_put_key(out, "count", analysis_print("%.0f", demand->sessions),
                 analysis_print("sessions present: %s", demand->sessions_from));
-    texts->scale_at = demand->sessions >= MANY_SESSIONS ? out->len : 0;
+    const char *scale = analysis_print("%" G_GINT64_FORMAT, t->approximations.scale);
+    if (t->approximations.scale > 1)
+        sim_put_key(out, "scale", scale, analysis_print("simulate one session in %s; lower it if "
+                                                        "you add anchors", scale));
     sim_put_key(out, "session-length", sim_fit_time_text(demand->length_s), demand->length_from);
-    sim_put_key(out, "steady-start", "on", "start with sessions placed as in the steady state");
+    if (t->approximations.steady_start)
+        sim_put_key(out, "steady-start", "on", "start with sessions placed as in the steady state");
     sim_put_key(out, "discovery", "direct", "anchors have no anycast address");
     sim_put_key(out, "failure-detection", "5 s", "ASSUMED: by heartbeats");
-}
-
-void sim_fit_set_scale(sim_fit_texts *texts, int64_t scale)
-{
-    g_autoptr(GString) line = g_string_new(NULL);
-    g_autofree char *value = g_strdup_printf("%" G_GINT64_FORMAT, scale);
-    sim_put_key(line, "scale", value,
-                analysis_print("simulate one session in %s; lower it if you add anchors", value));
-    g_string_insert(texts->scenario, (gssize)texts->scale_at, line->str);
-    sim_fit_report(texts, "sample", "runs simulate one session in %s (`scale`), with the traffic "
-                   "of all", value);
 }
 
 /* site: NULL if there are no sites. */
@@ -167,20 +171,17 @@ static void put_fitted_traffic(const fitted_text *t, const char *site, double bp
                     t->demand->spread_from);
     sim_put_key(out, "packet-size", "1000 B", "ASSUMED");
     sim_put_key(out, "direction", "both", NULL);
-    sim_put_key(out, "step", "4 s", "fluid mode: run time does not depend on the rates");
+    if (t->approximations.fluid_mode)
+        sim_put_key(out, "step", "4 s", "fluid mode: run time does not depend on the rates");
 }
 
-void sim_fitted_scenario_write(const sim_fitted_demand *demand, const sim_fitted_anchors *anchors,
-                               const sim_fit_request *request, const char *path,
-                               sim_fit_texts *texts)
+char *sim_fitted_scenario(const sim_fit_result *fit, const sim_fit_request *request,
+                          const char *path, sim_fit_approximations approximations)
 {
-    const fitted_text t = {demand, anchors, texts->scenario};
-    GString *out = t.out;
-    sim_fit_report(texts, "anchors", "%u (%s) of %s (%s)", anchors->all, anchors->count_from,
-                   sim_fit_rate_text(anchors->capacity_bps),
-                   request->capacity_bps > 0 ? anchors->capacity_from
-                                             : "ASSUMED; set it with --capacity");
-    put_fitted_head(&t, path, texts);
+    const sim_fitted_demand *demand = fit->demand;
+    GString *out = g_string_new(NULL);
+    const fitted_text t = {demand, &fit->anchors, approximations, out};
+    put_fitted_head(&t, fit, path);
     g_string_append(out, "\n[scenario]\n");
     sim_put_key(out, "duration", analysis_print("%.9g s", demand->duration_s),
                 "a part of the busy hour; replications give others");
@@ -194,7 +195,7 @@ void sim_fitted_scenario_write(const sim_fitted_demand *demand, const sim_fitted
         sim_put_key(out, "routers", analysis_print("%u", cells), "one for each cell");
     sim_put_key(out, "l2-delay", "0 s", "a session starts with its link already up");
     sim_put_key(out, "movement-detection", "0 s", NULL);
-    put_fitted_sessions(&t, texts);
+    put_fitted_sessions(&t);
     if (demand->sites)
         ANALYSIS_EACH(const sim_measured_site, site, demand->sites)
             put_fitted_traffic(&t, site->name, site->bps);
@@ -202,4 +203,5 @@ void sim_fitted_scenario_write(const sim_fitted_demand *demand, const sim_fitted
         put_fitted_traffic(&t, NULL, demand->bps);
     sim_put_policy(out, request->policy ? request->policy
                       : demand->sites ? "assign:nearest-with-room" : "assign:least-load");
+    return g_string_free(out, FALSE);
 }

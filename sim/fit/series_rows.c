@@ -1,60 +1,41 @@
-/* Reads throughput over time, as Grafana and other monitoring tools export it. See series.h.
- * SPDX-License-Identifier: GPL-3.0-or-later */
+/* See series_rows.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/fit/series_rows.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/base/each.h"
-#include "sim/fit/series.h"
-#include "sim/fit/series_names.h"
+#include "sim/common/say.h"
+#include "sim/fit/numbers.h"
+#include "sim/fit/sample_check.h"
+#include "sim/fit/series_cells.h"
+#include "sim/fit/times.h"
+#include "sim/fit/titles.h"
 
-/* A day of one series takes 1.2 kB. */
-enum { MOST_SERIES_DAYS = 500000 };
+/* A day of one series takes 1.2 kB, and a block of samples takes 24 MB. */
+enum { MOST_SERIES_DAYS = 500000, MOST_SERIES = 1000000, BLOCK_SAMPLES = 1000000 };
 
 typedef struct value_column {
     int index;
-    char *title;                /* made unique */
-    double unit;
-    bool is_direction;          /* dashboards draw one direction below the axis */
-    double bps;                 /* in the current row; NAN: none */
-    sim_throughput *series;     /* that got the last value */
+    char *title;                /* It is unique within the file. */
+    bool is_unselected;         /* Other columns are the rates. */
+    sim_throughput *series;     /* that of the current row */
+    double value;               /* in the current row; NAN if there is none */
+    bool is_unreadable;
 } value_column;
 
 typedef struct series_reader {
     sim_throughputs *all;
     sim_source *source;
-    GArray *values;             /* value_column */
+    GArray *values;             /* value_column; NULL until the first row of data */
     GArray *labels;             /* int: the columns that name the series of a row */
-    GString *title;             /* of the series of a value */
+    GString *title;
     const sim_row *row;
     double time_s;
-    int bad;                    /* cells of the current row */
+    guint pending;              /* samples that await their check */
+    sim_conflict conflict;
 } series_reader;
-
-static void free_throughput(void *data)
-{
-    sim_throughput *series = data;
-    g_hash_table_unref(series->days);
-    g_free(series->title);
-    g_free(series);
-}
-
-sim_throughputs *sim_throughputs_new(void)
-{
-    sim_throughputs *series = g_new(sim_throughputs, 1);
-    *series = (sim_throughputs){.all = g_ptr_array_new_with_free_func(free_throughput),
-                                .by_title = g_hash_table_new(g_str_hash, g_str_equal),
-                                .ignored = g_ptr_array_new_with_free_func(g_free),
-                                .first_s = INFINITY};
-    return series;
-}
-
-void sim_throughputs_free(sim_throughputs *series)
-{
-    g_hash_table_unref(series->by_title);
-    g_ptr_array_unref(series->all);
-    g_ptr_array_unref(series->ignored);
-    g_free(series);
-}
 
 /* ---- columns -------------------------------------------------------------------------------- */
 
@@ -62,64 +43,157 @@ static bool is_text_cell(const char *cell)
 {
     sim_notation notation = {0};
     double value;
-    return sim_cell_quantity(&notation, cell, SIM_DIMENSION_RATE, 0, &value) == SIM_CELL_BAD;
+    const char *unit;
+    return sim_cell_number(&notation, cell, &value, &unit) == SIM_CELL_BAD;
 }
 
-static void add_value_column(series_reader *r, int i, GHashTable *titles)
+static bool selects_column(const sim_column *column)
 {
-    const char *title = sim_column_at(r->source->columns, i)->title;
-    value_column column = {.index = i, .unit = sim_unit_in_title(title, SIM_DIMENSION_RATE, NULL),
-                           .is_direction = sim_title_has_direction(title)};
-    column.title = g_hash_table_add(titles, (char *)title) ? g_strdup(title)
-                                                           : g_strdup_printf("%s %d", title, i + 1);
-    g_array_append_val(r->values, column);
+    return column->role == SIM_ROLE_RATE ||
+           (column->is_named && sim_role_counts_bytes(column->role));
 }
 
-/* With a single column of numbers, a column of text names the series, whatever its title. */
+static bool is_label_column(const sim_columns *columns, const sim_column *column, bool is_text)
+{
+    const sim_role role = column->role;
+    if (column->is_named)
+        return role == SIM_ROLE_NAME || role == SIM_ROLE_USER ||
+               (is_text && role >= SIM_ROLE_GATEWAY && role <= SIM_ROLE_DIRECTION);
+    /* A single series may have a title such as "gateway". */
+    return (role == SIM_ROLE_NAME || role == SIM_ROLE_GATEWAY || role == SIM_ROLE_USER) &&
+           (is_text || columns->all->len > 2);
+}
+
+static void add_value_column(series_reader *r, int i, GHashTable *titles, bool has_selection)
+{
+    sim_column *column = sim_column_at(r->source->columns, i);
+    value_column value = {.index = i,
+                          .is_unselected = has_selection && !selects_column(column) &&
+                                           !column->is_named};
+    value.title = g_hash_table_add(titles, column->title)
+        ? g_strdup(column->title) : g_strdup_printf("%s %d", column->title, i + 1);
+    g_array_append_val(r->values, value);
+    column->holds_series = true;
+}
+
+/* Counts the columns whose titles do not rule out traffic. */
+static guint count_traffic_columns(const series_reader *r)
+{
+    guint n = 0;
+    ANALYSIS_EACH_IN(const value_column, column, r->values)
+        n += !column->is_unselected && !sim_title_has(column->title, SIM_TITLE_PACKETS) &&
+             !sim_title_has(column->title, SIM_TITLE_OTHER_QUANTITY) &&
+             !sim_title_has(column->title, SIM_TITLE_COUNT);
+    return n;
+}
+
+/* If one or two columns of traffic follow a column of text, that text names the series, whatever
+ * its title. Any other text in the first row may be a damaged cell of a series. */
 static void choose_series_columns(series_reader *r, const sim_row *first)
 {
     const sim_columns *columns = r->source->columns;
-    const bool has_rate = sim_columns_have(columns, SIM_ROLE_RATE);
     g_autoptr(GHashTable) titles = g_hash_table_new(g_str_hash, g_str_equal);
+    bool has_selection = false;
+    ANALYSIS_EACH_IN(const sim_column, column, columns->all)
+        has_selection |= selects_column(column);
     int text = -1;
+    r->values = g_array_new(FALSE, FALSE, sizeof(value_column));
     for (int i = 0; i < (int)columns->all->len; i++) {
-        const sim_column *column = sim_column_at(columns, i);
-        const sim_role role = column->role;
-        const bool is_text = is_text_cell(sim_row_text(first, i));
-        if (role == SIM_ROLE_TIME || role == SIM_ROLE_DATE || !*column->title)
+        sim_column *column = sim_column_at(columns, i);
+        const char *cell = sim_row_text(first, i);
+        const bool is_text = is_text_cell(cell);
+        if (column->role == SIM_ROLE_TIME || column->role == SIM_ROLE_DATE || !*column->title ||
+            column->role == SIM_ROLE_UNIT || column->role == SIM_ROLE_IGNORED ||
+            sim_cell_is_date_time(cell))
             continue;
-        if (role == SIM_ROLE_NAME || role == SIM_ROLE_GATEWAY || role == SIM_ROLE_USER) {
-            /* A single series may have a title such as "gateway". */
-            if (is_text || column->is_named || columns->all->len > 2) {
-                g_array_append_val(r->labels, i);
-                continue;
-            }
-        }
-        if (is_text && text < 0 && role != SIM_ROLE_RATE && r->values->len == 0)
+        if (is_label_column(columns, column, is_text))
+            g_array_append_val(r->labels, i);
+        else if (is_text && text < 0 && !selects_column(column) && count_traffic_columns(r) == 0)
             text = i;
-        else if (role == SIM_ROLE_RATE ||
-                 (!has_rate && !sim_title_is_other_quantity(column->title)))
-            add_value_column(r, i, titles);
         else
-            g_ptr_array_add(r->all->ignored, g_strdup(column->title));
+            add_value_column(r, i, titles, has_selection);
     }
-    if (text >= 0 && r->labels->len == 0 && r->values->len <= 2)
+    if (text >= 0 && r->labels->len == 0 && count_traffic_columns(r) <= 2)
         g_array_append_val(r->labels, text);
-    else if (text >= 0 && !has_rate)
-        add_value_column(r, text, titles);
+    else if (text >= 0)
+        add_value_column(r, text, titles, has_selection);
+    ANALYSIS_EACH_IN(const int, label, r->labels)
+        sim_column_at(columns, *label)->is_label = true;
+}
+
+/* ---- series --------------------------------------------------------------------------------- */
+
+/* A series has the role of its column, unless the user names it or one of its labels. */
+static sim_role role_of_new_series(const series_reader *r, const value_column *value,
+                                   const char *name)
+{
+    const sim_column *column = sim_column_at(r->source->columns, value->index);
+    sim_role role = !column->is_named ? SIM_ROLE_NONE
+                  : !selects_column(column) ? column->role
+                  : r->labels->len == 0 ? SIM_ROLE_RATE : SIM_ROLE_NONE;
+    ANALYSIS_EACH_IN(sim_named_column, named, r->source->named) {
+        bool matches = sim_named_column_matches(named, name);
+        ANALYSIS_EACH_IN(const int, label, r->labels)
+            matches |= sim_named_column_matches(named, sim_row_text(r->row, *label));
+        if (matches && named->role >= SIM_ROLE_RATE &&
+            (r->labels->len == 0 || !sim_named_column_matches(named, column->title) ||
+             named->role != SIM_ROLE_RATE)) {
+            role = named->role;
+            named->found = true;
+        }
+    }
+    return role;
+}
+
+static sim_throughput *add_series_of_row(series_reader *r, const value_column *column)
+{
+    g_autoptr(GString) name = g_string_new(NULL);
+    ANALYSIS_EACH_IN(const int, label, r->labels)
+        g_string_append_printf(name, "%s ", sim_row_text(r->row, *label));
+    if (name->len == 0 || g_ascii_strcasecmp(column->title, "value") != 0)
+        g_string_append(name, column->title);
+    g_autofree char *valid = g_strstrip(g_utf8_make_valid(name->str, -1));
+    sim_throughput *series = sim_throughputs_add(r->all, r->title->str, valid);
+    series->has_labels = r->labels->len > 0;
+    series->role = role_of_new_series(r, column, valid);
+    sim_series_choose_unit(series, column->title, &r->source->notation);
+    if (column->is_unselected && series->role == SIM_ROLE_NONE) {
+        series->is_skipped = true;
+        series->left_out = "ignored: not selected";
+    }
+    return series;
+}
+
+static sim_throughput *series_of_value(series_reader *r, const value_column *column)
+{
+    if (column->series && r->labels->len == 0)
+        return column->series;
+    g_string_truncate(r->title, 0);
+    ANALYSIS_EACH_IN(const int, label, r->labels) {
+        const sim_column *key = sim_column_at(r->source->columns, *label);
+        g_string_append(r->title, key->role == SIM_ROLE_SITE ? "site" : key->title);
+        g_string_append(r->title, "=\"");
+        g_string_append(r->title, sim_row_text(r->row, *label));
+        g_string_append(r->title, "\" ");
+    }
+    g_string_append(r->title, column->title);
+    sim_throughput *known = g_hash_table_lookup(r->all->by_title, r->title->str);
+    return known ? known : add_series_of_row(r, column);
 }
 
 /* ---- rows ----------------------------------------------------------------------------------- */
 
-static void ask_for_rate_unit(const series_reader *r, const value_column *column,
+static void ask_for_cell_unit(const series_reader *r, const value_column *column,
                               sim_cell_state state, GError **error)
 {
-    sim_delimited_fail(r->source->text, r->row->line, error, "the unit of `%s` in column `%s` is "
-                       "unknown: %s, or choose the columns with --column rate=TITLE",
-                       sim_row_text(r->row, column->index), column->title,
-                       state == SIM_CELL_NO_UNIT
-                           ? "add --unit bit/s, or Mbit/s, B/s and so on"
-                           : "export rates such as `12 Mb/s`, or unformatted data with --unit");
+    g_autofree char *ignore = g_strconcat("ignore=", column->title, NULL);
+    sim_delimited_fail(
+        r->source->text, r->row->line, error, "the unit of `%s` in column `%s` %s, or leave the "
+        "column out with --column %s", sim_row_text(r->row, column->index), column->title,
+        state == SIM_CELL_NO_UNIT
+            ? "does not fit the cells above it: add --unit for the cells without one"
+            : "is ambiguous: repeat it in --unit with b for bits or B for bytes, as in --unit "
+              "Mb/s, or export unformatted data", sim_cli_quote(ignore));
 }
 
 static sim_skip parse_series_row(void *state, const sim_row *row, GError **error)
@@ -129,156 +203,157 @@ static sim_skip parse_series_row(void *state, const sim_row *row, GError **error
     sim_cell_state time = sim_source_time(r->source, row, SIM_ROLE_TIME, &r->time_s);
     if (time != SIM_CELL_VALUE)
         return time == SIM_CELL_NO_UNIT ? SIM_SKIP_TIME_UNIT : SIM_SKIP_TIME;
-    if (!r->values) {
-        r->values = g_array_new(FALSE, FALSE, sizeof(value_column));
+    if (!r->values)
         choose_series_columns(r, row);
-    }
+    const char *unit = sim_row_text(row, r->source->columns->first[SIM_ROLE_UNIT]);
     sim_skip why = SIM_SKIP_NO_VALUE;
     bool any = false;
-    r->bad = 0;
     ANALYSIS_EACH_IN(value_column, column, r->values) {
         const char *cell = sim_row_text(row, column->index);
-        sim_cell_state found = sim_cell_quantity(&r->source->notation, cell, SIM_DIMENSION_RATE,
-                                                 column->unit, &column->bps);
+        sim_throughput *series = column->series = series_of_value(r, column);
+        const sim_cell_state found = series->is_skipped
+            ? (*cell && !column->is_unselected ? SIM_CELL_VALUE : SIM_CELL_EMPTY)
+            : sim_series_read_cell(series, &r->source->notation, cell, unit, &column->value);
         if (found == SIM_CELL_NO_UNIT || found == SIM_CELL_ODD_UNIT) {
-            ask_for_rate_unit(r, column, found, error);
+            ask_for_cell_unit(r, column, found, error);
             return SIM_SKIP_NUMBER;
         }
-        if (found == SIM_CELL_VALUE && fabs(column->bps) < 1e15 &&
-            (column->bps >= 0 || column->is_direction)) {
-            column->bps = fabs(column->bps);
-            any = true;
-            continue;
-        }
-        column->bps = NAN;
-        if (found != SIM_CELL_EMPTY) {
-            why = sim_source_unread(r->source, cell, found == SIM_CELL_BAD ? SIM_SKIP_NUMBER
-                                                                           : SIM_SKIP_IMPOSSIBLE);
-            r->bad++;
-        }
+        any |= found == SIM_CELL_VALUE;
+        column->value = found == SIM_CELL_VALUE && !series->is_skipped ? column->value : NAN;
+        column->is_unreadable = found == SIM_CELL_BAD;
+        if (column->is_unreadable)
+            why = sim_source_unread(r->source, cell, SIM_SKIP_NUMBER);
     }
+    if (r->all->all->len > MOST_SERIES)
+        sim_delimited_fail(r->source->text, row->line, error, "the rows name over a million "
+                           "series: choose the columns that name them with --column name=TITLE");
     return any ? SIM_SKIP_NOT : why;
 }
 
-/* The title has the form of Prometheus labels, such as `site="madrid" Value`. */
-static sim_throughput *series_of_value(series_reader *r, value_column *column)
+static void check_series_block(series_reader *r, GError **error)
 {
-    if (column->series && r->labels->len == 0)
-        return column->series;
-    g_string_truncate(r->title, 0);
-    ANALYSIS_EACH_IN(const int, label, r->labels) {
-        g_string_append(r->title, sim_column_at(r->source->columns, *label)->title);
-        g_string_append(r->title, "=\"");
-        g_string_append(r->title, sim_row_text(r->row, *label));
-        g_string_append(r->title, "\" ");
-    }
-    g_string_append(r->title, column->title);
-    column->series = g_hash_table_lookup(r->all->by_title, r->title->str);
-    if (!column->series) {
-        const bool is_chosen = r->labels->len == 0 &&
-                               sim_column_at(r->source->columns, column->index)->is_named;
-        column->series = g_new(sim_throughput, 1);
-        *column->series = (sim_throughput){
-            .title = g_strdup(r->title->str), .file = r->all->files, .first_s = INFINITY,
-            .rank = is_chosen ? 0 : sim_title_rank(r->title->str), .earliest_s = INFINITY,
-            .days = g_hash_table_new_full(NULL, NULL, NULL, g_free)};
-        g_ptr_array_add(r->all->all, column->series);
-        g_hash_table_insert(r->all->by_title, column->series->title, column->series);
-    }
-    return column->series;
-}
-
-static void add_rate_sample(sim_throughputs *all, sim_throughput *series, double time_s, double bps)
-{
-    const guint at = (guint)(time_s / SIM_QUARTER_S);
-    sim_quarter *day = g_hash_table_lookup(series->days, GUINT_TO_POINTER(at / SIM_DAY_QUARTERS));
-    if (!day) {
-        day = g_new0(sim_quarter, SIM_DAY_QUARTERS);
-        g_hash_table_insert(series->days, GUINT_TO_POINTER(at / SIM_DAY_QUARTERS), day);
-        all->days++;
-    }
-    sim_quarter *quarter = &day[at % SIM_DAY_QUARTERS];
-    quarter->samples++;
-    quarter->mean_bps += (float)((bps - quarter->mean_bps) / quarter->samples);
-    quarter->highest_bps = fmaxf(quarter->highest_bps, (float)bps);
-    if (series->samples++ > 0) {
-        const double trend = (bps - series->previous_bps) * (time_s - series->previous_s);
-        series->rises += trend > 0;
-        series->falls += trend < 0;
-    }
-    if (time_s < series->earliest_s) {
-        series->earliest_s = time_s;
-        series->earliest_bps = bps;
-        series->is_mixed = false;
-    }
-    series->is_mixed |= time_s == series->earliest_s && bps != series->earliest_bps;
-    series->latest_s = fmax(series->latest_s, time_s);
-    series->previous_s = time_s;
-    series->previous_bps = bps;
+    sim_samples_check(r->all, r->source->request, &r->conflict);
+    r->pending = 0;
+    if (r->all->days > MOST_SERIES_DAYS)
+        sim_delimited_fail(r->source->text, 0, error, "the series have more than 500,000 days "
+                           "together: export a shorter time or fewer series");
 }
 
 static void keep_series_row(void *state, GError **error)
 {
     series_reader *r = state;
-    r->all->first_s = fmin(r->all->first_s, r->time_s);
-    r->all->last_s = fmax(r->all->last_s, r->time_s);
-    r->all->unreadable += r->bad;
-    ANALYSIS_EACH_IN(value_column, column, r->values) {
-        if (isnan(column->bps))
+    ANALYSIS_EACH_IN(const value_column, column, r->values) {
+        sim_throughput *series = column->series;
+        series->unreadable += column->is_unreadable;
+        if (isnan(column->value))
             continue;
-        sim_throughput *series = series_of_value(r, column);
-        if (series->file == r->all->files) {
+        if (series->file == r->all->file) {
             series->first_s = fmin(series->first_s, r->time_s);
             series->last_s = fmax(series->last_s, r->time_s);
         } else if (r->time_s > series->first_s && r->time_s < series->last_s) {
             sim_delimited_fail(r->source->text, r->row->line, error, "an earlier file has `%s` for "
                                "the same time: give different series different titles",
-                               series->title);
+                               series->name);
             return;
         }
-        add_rate_sample(r->all, series, r->time_s, column->bps);
+        const sim_sample sample = {r->time_s, column->value, (uint32_t)r->row->line, 0};
+        if (!series->pending)
+            series->pending = g_array_new(FALSE, FALSE, sizeof sample);
+        g_array_append_val(series->pending, sample);
+        r->pending++;
     }
-    if (r->all->days > MOST_SERIES_DAYS)
-        sim_delimited_fail(r->source->text, r->row->line, error, "the series have more than "
-                           "500,000 days together: export a shorter time or fewer series");
+    if (r->pending >= BLOCK_SAMPLES)
+        check_series_block(r, error);
 }
 
-bool sim_throughputs_read(sim_throughputs *series, sim_source *source, GError **error)
+/* ---- questions to the user ------------------------------------------------------------------ */
+
+/* Reads the rows of a conflict again. Returns for each column whether they differ in it; g_free. */
+static bool *columns_that_differ(const series_reader *r, GPtrArray *first_cells)
+{
+    const sim_conflict *conflict = &r->conflict;
+    const guint n = r->source->columns->all->len;
+    bool *differs = g_new0(bool, n);
+    g_autoptr(GError) ignored = NULL;
+    const sim_row *row;
+    sim_delimited_restart(r->source->text, r->source->columns->separator, &ignored);
+    for (guint seen = 0; seen < conflict->n_lines && !ignored &&
+                         (row = sim_delimited_next(r->source->text, &ignored));) {
+        if (row->line != conflict->lines[seen])
+            continue;
+        for (guint i = 0; i < n; i++) {
+            if (seen == 0)
+                g_ptr_array_add(first_cells, g_strdup(sim_row_text(row, (int)i)));
+            differs[i] |= strcmp(first_cells->pdata[i], sim_row_text(row, (int)i)) != 0;
+        }
+        seen++;
+    }
+    return differs;
+}
+
+/* Proposes the columns of text that tell the rows apart, or else the first column of whole numbers
+ * that does, provided that it is not the only column of values. */
+static void propose_name_columns(const series_reader *r, GString *out)
+{
+    g_autoptr(GPtrArray) cells = g_ptr_array_new_with_free_func(g_free);
+    g_autofree bool *differs = columns_that_differ(r, cells);
+    for (int by_number = 0; by_number <= 1 && out->len == 0 && r->values->len > 1; by_number++)
+        ANALYSIS_EACH_IN(const value_column, column, r->values) {
+            if (!differs[column->index])
+                continue;
+            const char *cell = cells->pdata[column->index];
+            const bool is_id = out->len == 0 && !cell[strspn(cell, "0123456789")] &&
+                               sim_title_traffic_unit(column->title).size == 0;
+            g_autofree char *option = g_strconcat("name=", column->title, NULL);
+            if (by_number ? is_id : !g_ascii_isdigit(*cell) || is_text_cell(cell))
+                g_string_append_printf(out, " --column %s", sim_cli_quote(option));
+        }
+}
+
+static bool ask_about_conflict(const series_reader *r, GError **error)
+{
+    const sim_conflict *conflict = &r->conflict;
+    g_autoptr(GString) names = g_string_new(NULL);
+    propose_name_columns(r, names);
+    return sim_delimited_fail(
+        r->source->text, conflict->lines[1], error, "`%s` has several values for one time, here "
+        "and in line %u. If they belong to different series, add%s. Otherwise add --repeats add "
+        "if they are parts of the traffic, or --repeats average if they measure the same",
+        conflict->series->name, conflict->lines[0],
+        names->len > 0 ? names->str : " --column name=TITLE for each column that tells them apart");
+}
+
+/* Saves the user a round of errors if the next one would ask for a unit. */
+static void also_ask_for_unit(const series_reader *r, GError *error)
+{
+    bool has_values = false, has_unit = false;
+    ANALYSIS_EACH(const sim_throughput, series, r->all->all) {
+        has_values |= !series->is_skipped && series->has_values;
+        has_unit |= !series->is_skipped && series->origin != SIM_UNIT_FROM_NOWHERE;
+    }
+    if (!has_values || has_unit)
+        return;
+    g_autofree char *first = error->message;
+    error->message = g_strdup_printf("%s. The unit is unknown, too. %s", first,
+                                     sim_series_unit_advice(r->all->step_s));
+}
+
+bool sim_throughputs_read(sim_throughputs *all, sim_source *source, GError **error)
 {
     static const sim_row_reader reader = {parse_series_row, keep_series_row};
     g_autoptr(GArray) labels = g_array_new(FALSE, FALSE, sizeof(int));
     g_autoptr(GString) title = g_string_new(NULL);
-    series_reader r = {.all = series, .source = source, .labels = labels, .title = title};
-    series->files++;
-    bool good = sim_source_read(source, &reader, &r, error);
+    series_reader r = {.all = all, .source = source, .labels = labels, .title = title};
+    if (sim_source_read(source, &reader, &r, error))
+        check_series_block(&r, error);
+    if (!*error && r.conflict.series)
+        ask_about_conflict(&r, error);
+    if (*error)
+        also_ask_for_unit(&r, *error);
     if (r.values) {
-        ANALYSIS_EACH_IN(value_column, column, r.values) {
-            if (!column->series)
-                g_ptr_array_add(series->ignored, g_steal_pointer(&column->title));
+        ANALYSIS_EACH_IN(value_column, column, r.values)
             g_free(column->title);
-        }
         g_array_unref(r.values);
     }
-    /* Rows of different gateways must not be averaged as if they were one series. */
-    ANALYSIS_EACH(const sim_throughput, one, series->all)
-        if (good && one->is_mixed)
-            return sim_delimited_fail(source->text, 0, error, "`%s` has several values for one "
-                                      "time: add --column name=TITLE for each column that tells "
-                                      "them apart, or export the times in full", one->title);
-    return good;
-}
-
-void sim_throughputs_drop_totals(sim_throughputs *series)
-{
-    int lowest = G_MAXINT;
-    ANALYSIS_EACH(const sim_throughput, one, series->all)
-        lowest = MIN(lowest, one->rank);
-    g_hash_table_remove_all(series->by_title);
-    for (guint i = series->all->len; i-- > 0;) {
-        sim_throughput *one = series->all->pdata[i];
-        if (one->rank > lowest) {
-            g_ptr_array_add(series->ignored, g_steal_pointer(&one->title));
-            g_ptr_array_remove_index(series->all, i);
-        }
-    }
+    return !*error;
 }

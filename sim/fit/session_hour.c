@@ -1,14 +1,10 @@
-/* The busy hour of measured sessions, each of which sends at its mean rate. See sessions.h.
- * SPDX-License-Identifier: GPL-3.0-or-later */
+/* See session_hour.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/fit/session_hour.h"
 
 #include <math.h>
 
 #include "analysis/base/each.h"
-#include "sim/fit/sessions.h"
-
-#define EACH_SESSION(session, sessions) \
-    for (int part = 0; part < SIM_SESSION_PARTS; part++) \
-        ANALYSIS_EACH_IN(const sim_measured_session, session, (sessions)->parts[part])
 
 /* Periods begin at origin_s plus a multiple of a quarter of their length. */
 typedef struct period_grid {
@@ -19,7 +15,7 @@ typedef struct period_grid {
 sim_period sim_measured_sessions_span(const sim_measured_sessions *sessions)
 {
     uint32_t first = UINT32_MAX, last = 0;
-    EACH_SESSION(session, sessions) {
+    SIM_EACH_SESSION(session, sessions) {
         first = MIN(first, session->start_s);
         last = MAX(last, session->start_s);
     }
@@ -31,7 +27,7 @@ sim_period sim_measured_sessions_span(const sim_measured_sessions *sessions)
 static period_grid grid_of_sessions(const sim_measured_sessions *sessions, sim_period span)
 {
     double n = 0, sum_s = 0;
-    EACH_SESSION(session, sessions) {
+    SIM_EACH_SESSION(session, sessions) {
         n++;
         sum_s += session->duration_s;
     }
@@ -49,7 +45,7 @@ static period_grid grid_of_sessions(const sim_measured_sessions *sessions, sim_p
 static double *byte_changes(const sim_measured_sessions *sessions, period_grid grid)
 {
     double *changes = g_new0(double, grid.quarters + 2);
-    EACH_SESSION(session, sessions) {
+    SIM_EACH_SESSION(session, sessions) {
         const double per_quarter = session->bytes / (double)session->duration_s * grid.quarter_s;
         const double start = (session->start_s - grid.origin_s) / grid.quarter_s;
         const double edges[] = {start, fmin(start + session->duration_s / grid.quarter_s,
@@ -95,7 +91,7 @@ bool sim_measured_sessions_hour(const sim_measured_sessions *sessions,
     const double from_s = hour->period.start_s, length_s = hour->period.length_s;
     const double age_of_file_s = from_s + length_s / 2 - span.start_s;
     double arrivals = 0, arriving_bps = 0, largest_bps = 0, bytes = 0, late_bytes = 0;
-    EACH_SESSION(session, sessions) {
+    SIM_EACH_SESSION(session, sessions) {
         const double duration_s = session->duration_s, bps = 8 * session->bytes / duration_s;
         const double weight = (fmin(session->start_s + duration_s, from_s + length_s) -
                                fmax(session->start_s, from_s)) / length_s;
@@ -106,7 +102,12 @@ bool sim_measured_sessions_hour(const sim_measured_sessions *sessions,
         sim_rate_histogram_add(&hour->rates, bps, weight);
         arrivals += weight / duration_s;
         arriving_bps += bps * weight / fmax(duration_s, brief_s);
+        hour->largest_start_s = bps * weight > largest_bps ? session->start_s
+                                                           : hour->largest_start_s;
         largest_bps = fmax(largest_bps, bps * weight);
+        hour->first_column_bps += bps * weight * session->first_share / SIM_SHARE_STEPS;
+        hour->at_limit_bps += session->at_limit != SIM_AT_LIMIT_NOT ? bps * weight : 0;
+        hour->large_bps += session->bytes > 1e9 ? bps * weight : 0;
     }
     if (hour->rates.all_bps < 1)
         return false;

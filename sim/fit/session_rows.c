@@ -1,9 +1,13 @@
-/* Reads rows of sessions, such as those of RADIUS accounting. See sessions.h.
- * SPDX-License-Identifier: GPL-3.0-or-later */
+/* See session_rows.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include "sim/fit/session_rows.h"
+
+#include <math.h>
 #include <string.h>
 
-#include "sim/fit/sessions.h"
+#include "analysis/base/each.h"
+#include "sim/fit/numbers.h"
+#include "sim/fit/times.h"
 
 static const double longest_session_s = 10 * 365 * 86400.0, fastest_session_bps = 1e12;
 
@@ -13,37 +17,63 @@ typedef struct session_reader {
     const sim_row *row;
     sim_measured_session session;
     bool is_open;
+    double *bytes;              /* of each column in the current row */
+    double snapshot_s;          /* the end of all sessions, if the file is a snapshot; or 0 */
+    double share_error;         /* what the rounding of first_share has lost so far */
+    guint first_in_part[SIM_SESSION_PARTS];     /* where the sessions of this file begin */
+    int64_t *rows_with_sum;     /* for each column: in how many rows it is the sum of the others */
 } session_reader;
-
-sim_measured_sessions *sim_measured_sessions_new(void)
-{
-    sim_measured_sessions *sessions = g_new0(sim_measured_sessions, 1);
-    for (int i = 0; i < SIM_SESSION_PARTS; i++)
-        sessions->parts[i] = g_array_new(FALSE, FALSE, sizeof(sim_measured_session));
-    sessions->gateways = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    return sessions;
-}
-
-void sim_measured_sessions_free(sim_measured_sessions *sessions)
-{
-    for (int i = 0; i < SIM_SESSION_PARTS; i++)
-        g_array_unref(sessions->parts[i]);
-    g_hash_table_unref(sessions->gateways);
-    g_free(sessions);
-}
 
 static const char *session_cell(const session_reader *r, sim_role role)
 {
     return sim_row_text(r->row, r->source->columns->first[role]);
 }
 
-static sim_skip ask_for_unit(const session_reader *r, int column, const char *examples,
-                             GError **error)
+/* Is a column of bytes known to lack a unit? */
+static bool lacks_byte_unit(const session_reader *r)
 {
+    const sim_columns *columns = r->source->columns;
+    sim_notation notation = r->source->notation;
+    for (int i = 0; i < (int)columns->all->len; i++) {
+        const sim_column *column = sim_column_at(columns, i);
+        double bytes;
+        if (sim_role_counts_bytes(column->role) &&
+            sim_cell_quantity(&notation, sim_row_text(r->row, i), SIM_DIMENSION_VOLUME,
+                              column->unit, &bytes) == SIM_CELL_NO_UNIT)
+            return true;
+    }
+    return false;
+}
+
+static sim_skip ask_for_unit(const session_reader *r, int i, GError **error)
+{
+    static const char for_bytes[] = "--unit B, or kB, MB, MiB and so on";
+    const sim_column *column = sim_column_at(r->source->columns, i);
+    const bool is_duration = column->role == SIM_ROLE_DURATION;
+    const bool both = is_duration && lacks_byte_unit(r);
     sim_delimited_fail(r->source->text, r->row->line, error, "the unit of `%s` in column `%s` is "
-                       "unknown: add %s", sim_row_text(r->row, column),
-                       sim_column_at(r->source->columns, column)->title, examples);
+                       "unknown: add %s%s%s", sim_row_text(r->row, i), column->title,
+                       is_duration ? "--unit s, or ms, min or h" : for_bytes,
+                       both ? ". The bytes have no unit either: add " : "", both ? for_bytes : "");
     return SIM_SKIP_NUMBER;
+}
+
+/* A status file lists the sessions that are open at the time above its header. Its other rows
+ * belong to further tables, or begin the next snapshot with another time. */
+static sim_skip parse_snapshot_times(session_reader *r)
+{
+    sim_source *source = r->source;
+    double start_s;
+    const char *cell = sim_row_text(r->row, source->columns->first[SIM_ROLE_START]);
+    if (sim_cell_time(&source->notation, cell, 0, &start_s) != SIM_CELL_VALUE) {
+        if (r->row->n <= 3 && sim_cell_is_date_time(sim_row_text(r->row, 1)))
+            sim_cell_time(&source->notation, r->row->cells[1], 0, &r->snapshot_s);
+        return SIM_SKIP_OTHER_TABLE;
+    }
+    r->is_open = true;
+    r->session.start_s = (uint32_t)start_s;
+    r->session.duration_s = (float)(r->snapshot_s - start_s);
+    return r->snapshot_s > start_s ? SIM_SKIP_NOT : SIM_SKIP_NO_DURATION;
 }
 
 /* If start and end share a column for their date, an earlier end is on the next day. */
@@ -73,10 +103,12 @@ static sim_skip parse_session_times(session_reader *r, GError **error)
     sim_cell_state duration = column < 0 ? SIM_CELL_EMPTY
         : sim_cell_duration(&source->notation, cell, sim_column_at(source->columns, column)->unit,
                             &duration_s);
+    if (duration == SIM_CELL_VALUE && (strchr(cell, ':') || g_ascii_isalpha(strchr(cell, 0)[-1])))
+        sim_column_at(source->columns, column)->has_cell_units = true;
     if (duration != SIM_CELL_VALUE && start == SIM_CELL_VALUE && end == SIM_CELL_VALUE) {
         duration_s = seconds_to_end(source->columns, start_s, end_s);
     } else if (duration == SIM_CELL_NO_UNIT) {
-        return ask_for_unit(r, column, "--unit s, or ms, min or h", error);
+        return ask_for_unit(r, column, error);
     } else if (duration != SIM_CELL_VALUE && duration != SIM_CELL_EMPTY) {
         return sim_source_unread(source, cell, SIM_SKIP_NUMBER);
     } else if (duration == SIM_CELL_EMPTY && end != SIM_CELL_VALUE && end != SIM_CELL_EMPTY) {
@@ -111,21 +143,24 @@ static sim_skip parse_session_bytes(session_reader *r, GError **error)
     double sum = 0, bytes;
     bool any = false;
     for (int i = 0; i < (int)columns->all->len; i++) {
-        const sim_column *column = sim_column_at(columns, i);
+        sim_column *column = sim_column_at(columns, i);
         if (!sim_role_counts_bytes(column->role))
             continue;
+        r->bytes[i] = 0;
         const char *cell = sim_row_text(r->row, i);
         sim_cell_state state = sim_cell_quantity(&r->source->notation, cell, SIM_DIMENSION_VOLUME,
                                                  column->unit, &bytes);
         if (state == SIM_CELL_EMPTY)
             continue;
         if (state == SIM_CELL_NO_UNIT)
-            return ask_for_unit(r, i, "--unit B, or kB, MB, MiB and so on", error);
+            return ask_for_unit(r, i, error);
         if (state != SIM_CELL_VALUE)
             return sim_source_unread(r->source, cell, SIM_SKIP_NUMBER);
         bytes += gigaword_bytes(r, column->role, bytes);
         if (bytes < 0)
             return SIM_SKIP_IMPOSSIBLE;
+        column->has_cell_units = g_ascii_isalpha(strchr(cell, 0)[-1]);
+        r->bytes[i] = bytes;
         sum += bytes;
         any = true;
     }
@@ -139,7 +174,7 @@ static sim_skip parse_session_row(void *state, const sim_row *row, GError **erro
 {
     session_reader *r = state;
     r->row = row;
-    sim_skip why = parse_session_times(r, error);
+    sim_skip why = r->snapshot_s > 0 ? parse_snapshot_times(r) : parse_session_times(r, error);
     return why != SIM_SKIP_NOT ? why : parse_session_bytes(r, error);
 }
 
@@ -151,9 +186,8 @@ static uint32_t hash_more(uint32_t hash, const void *bytes, size_t len)
     return hash;
 }
 
-/* Without a session id, rows are copies only if they name a user and agree in everything. Without
- * a user either, equal rows may well be different sessions. */
-static uint32_t session_identity(const session_reader *r)
+/* Sets the identity of the session, and returns the part to which it belongs. */
+static guint identify_session(session_reader *r)
 {
     const char *id = session_cell(r, SIM_ROLE_SESSION_ID);
     id = sim_cell_is_empty(id) ? session_cell(r, SIM_ROLE_UNIQUE_ID) : id;
@@ -161,104 +195,172 @@ static uint32_t session_identity(const session_reader *r)
                                  session_cell(r, SIM_ROLE_CLIENT),
                                  session_cell(r, SIM_ROLE_GATEWAY)};
     const bool has_id = !sim_cell_is_empty(id);
-    if (!has_id && sim_cell_is_empty(parts[1]) && sim_cell_is_empty(parts[2]))
-        return 0;
+    const bool is_anonymous = !has_id && sim_cell_is_empty(parts[1]) && sim_cell_is_empty(parts[2]);
     uint32_t hash = 2166136261;
     /* The client's address is often missing from the first record of a session. */
     for (size_t i = 0; i < G_N_ELEMENTS(parts); i++)
         hash = has_id && i == 2 ? hash : hash_more(hash, parts[i], strlen(parts[i]) + 1);
-    if (!has_id) {
-        hash = hash_more(hash, &r->session.duration_s, sizeof r->session.duration_s);
-        hash = hash_more(hash, &r->session.bytes, sizeof r->session.bytes);
+    r->session.has_session_id = has_id;
+    r->session.id = (is_anonymous ? 0 : MAX(hash >> 11, 1)) & 0x1fffff;
+    /* The rows of one user are spread over the parts by the hour of their start. */
+    const uint32_t time = is_anonymous ? r->session.start_s : r->session.start_s / 3600;
+    return (has_id ? hash >> 5 : hash_more(hash, &time, sizeof time) >> 5) % SIM_SESSION_PARTS;
+}
+
+/* Notes where the counters of the row lie in relation to 2^32. */
+static void note_counter_sizes(session_reader *r)
+{
+    const sim_columns *columns = r->source->columns;
+    int n = 0, exact = 0, above = 0, below = 0;
+    for (int i = 0; i < (int)columns->all->len; i++) {
+        if (!sim_role_counts_bytes(sim_column_at(columns, i)->role))
+            continue;
+        const double of_limit = r->bytes[i] / 0x1p32;
+        const bool is_exact = fabs(r->bytes[i] - 0x1p32) <= 1 || fabs(r->bytes[i] - 0x1p33) <= 2;
+        n++;
+        exact += is_exact;
+        above += is_exact || (of_limit >= 1 && of_limit < 1.25);
+        below += !is_exact && of_limit >= 0.75 && of_limit < 1;
+        r->all->counters_by_eighth[(int)fmin(8 * of_limit, 8)] += !is_exact;
     }
-    return MAX(hash & ~1u, 2) | has_id;
+    const sim_at_limit kind = n == 2 && above == 2 ? SIM_AT_LIMIT_BOTH
+                            : exact > 0 ? SIM_AT_LIMIT_ONE : SIM_AT_LIMIT_NOT;
+    r->session.at_limit = kind & 3;
+    r->all->both_below_limit += n == 2 && below == 2;
+    if (r->all->at_limit[kind]++ == 0)
+        r->all->first_line_at_limit[kind] = r->row->line;
+}
+
+/* The rounding error of one share is carried over to the next, so that sums stay accurate. */
+static void note_column_bytes(session_reader *r)
+{
+    const sim_columns *columns = r->source->columns;
+    const double all = r->session.bytes;
+    bool is_first = true;
+    for (int i = 0; i < (int)columns->all->len; i++) {
+        sim_column *column = sim_column_at(columns, i);
+        if (!sim_role_counts_bytes(column->role))
+            continue;
+        column->bytes += r->bytes[i];
+        r->rows_with_sum[i] += fabs(2 * r->bytes[i] - all) <= 0.005 * all;
+        if (is_first && all > 0) {
+            const double share = r->bytes[i] / all * SIM_SHARE_STEPS + r->share_error;
+            r->session.first_share = (uint8_t)CLAMP(round(share), 0, SIM_SHARE_STEPS);
+            r->share_error = share - r->session.first_share;
+        }
+        is_first = false;
+    }
 }
 
 static void keep_session_row(void *state, GError **error)
 {
     (void)error;
     session_reader *r = state;
-    r->session.id = session_identity(r);
+    note_counter_sizes(r);
+    note_column_bytes(r);
+    GArray *part = r->all->parts[identify_session(r)];
+    g_array_append_val(part, r->session);
     r->all->open += r->is_open;
-    uint32_t part = r->session.id ? r->session.id >> 8 : (uint32_t)r->row->line;
-    g_array_append_val(r->all->parts[part % SIM_SESSION_PARTS], r->session);
     const char *gateway = session_cell(r, SIM_ROLE_GATEWAY);
     if (g_hash_table_size(r->all->gateways) <= SIM_MOST_GATEWAYS && !sim_cell_is_empty(gateway) &&
         !g_hash_table_contains(r->all->gateways, gateway))
         g_hash_table_add(r->all->gateways, g_strdup(gateway));
 }
 
-/* A total counts only if the two directions are not both there, and then they do not. */
+/* ---- columns -------------------------------------------------------------------------------- */
+
+/* For sessions, all roles that mean traffic mean bytes. A plain name is that of the user. */
+static void translate_session_roles(sim_columns *columns)
+{
+    ANALYSIS_EACH_IN(sim_column, column, columns->all)
+        if (column->role >= SIM_ROLE_DIRECTION && column->role <= SIM_ROLE_COUNTER)
+            column->role = SIM_ROLE_BYTES;
+        else if (column->role == SIM_ROLE_NAME && !sim_columns_have(columns, SIM_ROLE_USER) &&
+                 (column->is_named || g_ascii_strcasecmp(column->title, "name") == 0))
+            column->role = SIM_ROLE_USER;
+    sim_columns_index(columns);
+}
+
+/* A total counts only if the two directions are not both there, and then they do not count. */
 static void choose_byte_columns(sim_columns *columns)
 {
-    const bool by_direction = !sim_columns_have(columns, SIM_ROLE_BYTES) ||
-                              (sim_columns_have(columns, SIM_ROLE_BYTES_IN) &&
-                               sim_columns_have(columns, SIM_ROLE_BYTES_OUT));
+    bool has_total = false;
+    ANALYSIS_EACH_IN(const sim_column, column, columns->all)
+        has_total |= column->role == SIM_ROLE_BYTES && !column->is_named;
+    const bool by_direction = !has_total || (sim_columns_have(columns, SIM_ROLE_BYTES_IN) &&
+                                             sim_columns_have(columns, SIM_ROLE_BYTES_OUT));
     for (int i = 0; i < (int)columns->all->len; i++) {
         sim_column *column = sim_column_at(columns, i);
+        const bool is_total = column->role == SIM_ROLE_BYTES;
         if (sim_role_counts_bytes(column->role) && !column->is_named &&
-            (i != columns->first[column->role] || by_direction == (column->role == SIM_ROLE_BYTES)))
-            column->role = SIM_ROLE_NONE;
+            (i != columns->first[column->role] || by_direction == is_total))
+            column->role = is_total && by_direction ? SIM_ROLE_TOTAL : SIM_ROLE_NONE;
     }
+}
+
+/* All that is missing is asked for at once. */
+static bool check_session_columns(const sim_source *source, bool is_snapshot, GError **error)
+{
+    const sim_columns *c = source->columns;
+    const bool has_end = sim_columns_have(c, SIM_ROLE_END);
+    const bool has_duration = sim_columns_have(c, SIM_ROLE_DURATION);
+    g_autoptr(GString) missing = g_string_new(NULL);
+    if (!sim_columns_have(c, SIM_ROLE_START) && !(has_end && has_duration))
+        g_string_append(missing, "; its start (--column start=TITLE, or end=TITLE)");
+    if (!has_end && !has_duration && !is_snapshot)
+        g_string_append(missing, "; its duration or end (--column duration=TITLE, or end=TITLE)");
+    if (!sim_columns_have(c, SIM_ROLE_BYTES) && !sim_columns_have(c, SIM_ROLE_BYTES_IN) &&
+        !sim_columns_have(c, SIM_ROLE_BYTES_OUT))
+        g_string_append(missing, "; its bytes (--column bytes=TITLE, once for each direction)");
+    return missing->len == 0 ||
+           sim_delimited_fail(source->text, c->header_line, error, "if each row is a session, name "
+                              "the columns with%s. If each row is a sample of throughput, add "
+                              "--column time=TITLE. The columns are %s", missing->str + 1,
+                              sim_columns_titles(c));
+}
+
+/* If one of three or more columns is the sum of the others, each session has exactly twice its
+ * bytes. */
+static void leave_out_summed_column(const session_reader *r)
+{
+    const sim_columns *columns = r->source->columns;
+    int n = 0, total = -1;
+    for (int i = 0; i < (int)columns->all->len; i++) {
+        n += sim_column_at(columns, i)->bytes > 0;
+        if (50 * r->rows_with_sum[i] >= 49 * r->source->tally.rows[SIM_SKIP_NOT])
+            total = i;
+    }
+    if (n < 3 || total < 0)
+        return;
+    sim_column_at(columns, total)->role = SIM_ROLE_TOTAL;
+    for (int i = 0; i < SIM_SESSION_PARTS; i++)
+        for (guint k = r->first_in_part[i]; k < r->all->parts[i]->len; k++) {
+            sim_measured_session *s = &g_array_index(r->all->parts[i], sim_measured_session, k);
+            s->bytes /= 2;
+            s->first_share = (uint8_t)MIN(2 * s->first_share, SIM_SHARE_STEPS);
+        }
 }
 
 bool sim_measured_sessions_read(sim_measured_sessions *sessions, sim_source *source, GError **error)
 {
     static const sim_row_reader reader = {parse_session_row, keep_session_row};
     sim_columns *c = source->columns;
-    const char *missing = NULL;
-    if (!sim_columns_have(c, SIM_ROLE_BYTES) && !sim_columns_have(c, SIM_ROLE_BYTES_IN) &&
-        !sim_columns_have(c, SIM_ROLE_BYTES_OUT))
-        missing = "bytes: add --column bytes=TITLE, once for each direction";
-    if (!sim_columns_have(c, SIM_ROLE_END) && !sim_columns_have(c, SIM_ROLE_DURATION))
-        missing = "duration or end: add --column duration=TITLE or --column end=TITLE";
-    else if (!sim_columns_have(c, SIM_ROLE_START) &&
-             !(sim_columns_have(c, SIM_ROLE_END) && sim_columns_have(c, SIM_ROLE_DURATION)))
-        missing = "start: add --column start=TITLE, or --column end=TITLE";
-    if (missing)
-        return sim_delimited_fail(source->text, c->header_line, error,
-                                  "no column is known to hold a session's %s", missing);
+    g_autofree double *bytes = g_new0(double, c->all->len);
+    g_autofree int64_t *rows_with_sum = g_new0(int64_t, c->all->len);
+    session_reader r = {.all = sessions, .source = source, .bytes = bytes,
+                        .rows_with_sum = rows_with_sum};
+    translate_session_roles(c);
+    if (c->time_above && !sim_columns_have(c, SIM_ROLE_END) &&
+        !sim_columns_have(c, SIM_ROLE_DURATION))
+        sim_cell_time(&source->notation, c->time_above, 0, &r.snapshot_s);
+    source->is_snapshot = r.snapshot_s > 0;
+    if (!check_session_columns(source, source->is_snapshot, error))
+        return false;
     choose_byte_columns(c);
-    session_reader state = {.all = sessions, .source = source};
-    return sim_source_read(source, &reader, &state, error);
-}
-
-/* Copies follow each other. */
-static int by_session_identity(const void *a, const void *b)
-{
-    const sim_measured_session *x = a, *y = b;
-    return x->id != y->id ? (x->id < y->id ? -1 : 1)
-         : x->start_s != y->start_s ? (x->start_s < y->start_s ? -1 : 1)
-         : x->duration_s != y->duration_s ? (x->duration_s > y->duration_s ? -1 : 1)
-         : (x->bytes < y->bytes) - (x->bytes > y->bytes);
-}
-
-/* A log of interim updates gives the start as the time of the record minus the duration, which
- * varies with the delay of the record. Records that follow each other in time are not copies. */
-static bool is_session_copy(const sim_measured_session *earlier, const sim_measured_session *later)
-{
-    enum { MOST_DELAY_S = 30 };
-    const uint32_t delay_s = later->start_s - earlier->start_s;
-    return later->id != 0 && later->id == earlier->id &&
-           (delay_s == 0 ||
-            (later->id & 1 && delay_s <= MOST_DELAY_S && (float)delay_s < earlier->duration_s / 2));
-}
-
-int64_t sim_measured_sessions_drop_copies(sim_measured_sessions *sessions)
-{
-    int64_t dropped = 0;
-    for (int i = 0; i < SIM_SESSION_PARTS; i++) {
-        GArray *part = sessions->parts[i];
-        g_array_sort(part, by_session_identity);
-        sim_measured_session *all = (sim_measured_session *)(void *)part->data;
-        guint n = 0;
-        for (guint k = 0; k < part->len; k++)
-            if (n == 0 || !is_session_copy(&all[n - 1], &all[k]))
-                all[n++] = all[k];
-            else if (all[k].duration_s > all[n - 1].duration_s)
-                all[n - 1] = all[k];
-        dropped += part->len - n;
-        g_array_set_size(part, n);
-    }
-    return dropped;
+    for (int i = 0; i < SIM_SESSION_PARTS; i++)
+        r.first_in_part[i] = sessions->parts[i]->len;
+    if (!sim_source_read(source, &reader, &r, error))
+        return false;
+    leave_out_summed_column(&r);
+    return true;
 }

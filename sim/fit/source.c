@@ -2,12 +2,17 @@
 
 #include "sim/fit/source.h"
 
+#include <math.h>
 #include <string.h>
+
+#include "sim/fit/times.h"
 
 const char *sim_skip_text(sim_skip why)
 {
     static const char *const texts[SIM_SKIPS] = {
         [SIM_SKIP_DUPLICATE] = "repeating a session",
+        [SIM_SKIP_FALSE_COUNTERS] = "with false counters of 2^32 bytes",
+        [SIM_SKIP_OTHER_TABLE] = "that belong to other tables",
         [SIM_SKIP_NO_UPDATE] = "of open sessions without an interim update",
         [SIM_SKIP_NO_DURATION] = "without a duration",
         [SIM_SKIP_NO_VALUE] = "without a measured value",
@@ -28,7 +33,44 @@ int64_t sim_tally_rows_from(const sim_tally *tally, sim_skip first)
     return n;
 }
 
-sim_source *sim_source_open(const char *path, const sim_notation *notation, GArray *named,
+/* Spreadsheets count days since 1900, which gives numbers from 32874 (1990) to 73051 (2100). The
+ * seconds since midnight lie in that range too. If a unit other than days is stated, the numbers
+ * are therefore taken for dates only if they are precise, and whole seconds when read as days. */
+static bool has_serial_dates(const sim_source *source)
+{
+    enum { ROWS = 100 };
+    const sim_columns *columns = source->columns;
+    const int column = columns->first[!columns->has_sessions ? SIM_ROLE_TIME
+                                      : sim_columns_have(columns, SIM_ROLE_START) ? SIM_ROLE_START
+                                                                                  : SIM_ROLE_END];
+    const double in_title = column >= 0 ? sim_column_at(columns, column)->unit : 0;
+    const double unit = in_title > 0 ? in_title : source->notation.units[SIM_DIMENSION_TIME].size;
+    int in_range = 0, others = 0;
+    size_t decimals = 0;
+    bool are_whole_seconds = true;
+    g_autoptr(GError) ignored = NULL;
+    const sim_row *row;
+    sim_delimited_restart(source->text, columns->separator, &ignored);
+    while (!ignored && in_range + others < ROWS &&
+           (row = sim_delimited_next(source->text, &ignored))) {
+        if (row->line <= columns->header_line)
+            continue;
+        g_autofree char *cell = g_strdelimit(g_strdup(sim_row_text(row, column)), ",", '.');
+        char *end;
+        const double days = g_ascii_strtod(cell, &end);
+        if (*end || !(days >= 32874 && days <= 73051)) {
+            others++;
+            continue;
+        }
+        in_range++;
+        decimals = MAX(decimals, strlen(cell) - MIN(strcspn(cell, ".") + 1, strlen(cell)));
+        are_whole_seconds &= fabs(remainder(days * 86400, 1)) < 0.02;
+    }
+    return in_range > others &&
+           (unit == 0 || unit == 86400 ? decimals > 0 : decimals >= 7 && are_whole_seconds);
+}
+
+sim_source *sim_source_open(const char *path, const sim_fit_request *request, GArray *named,
                             GError **error)
 {
     g_autoptr(sim_delimited) text = sim_delimited_open(path, error);
@@ -36,9 +78,12 @@ sim_source *sim_source_open(const char *path, const sim_notation *notation, GArr
     if (!columns)
         return NULL;
     sim_source *source = g_new(sim_source, 1);
-    *source = (sim_source){.text = g_steal_pointer(&text), .columns = columns,
-                           .notation = *notation};
-    source->notation.separator = columns->separator;
+    *source = (sim_source){
+        .text = g_steal_pointer(&text), .columns = columns, .request = request, .named = named,
+        .notation = {.decimal.value = request->decimal, .date_order.value = request->date_order,
+                     .zone = request->zone, .separator = columns->separator}};
+    memcpy(source->notation.units, request->units, sizeof request->units);
+    source->notation.has_serial_dates = has_serial_dates(source);
     return source;
 }
 

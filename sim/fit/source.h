@@ -10,6 +10,8 @@
 typedef enum sim_skip {
     SIM_SKIP_NOT,
     SIM_SKIP_DUPLICATE,
+    SIM_SKIP_FALSE_COUNTERS,
+    SIM_SKIP_OTHER_TABLE,
     SIM_SKIP_NO_UPDATE,
     SIM_SKIP_NO_DURATION,
     SIM_SKIP_NO_VALUE,
@@ -29,8 +31,11 @@ typedef struct sim_tally {
 typedef struct sim_source {
     sim_delimited *text;
     sim_columns *columns;
+    const sim_fit_request *request;
+    GArray *named;              /* sim_named_column, borrowed */
     sim_notation notation;
     sim_tally tally;
+    bool is_snapshot;           /* It lists only the sessions that were open at some times. */
     char unread[48];            /* the first cell that could not be read */
 } sim_source;
 
@@ -40,8 +45,8 @@ typedef struct sim_row_reader {
     void (*keep)(void *state, GError **error);
 } sim_row_reader;
 
-/* notation: what the user has stated. named: sim_named_column. NULL with *error. */
-sim_source *sim_source_open(const char *path, const sim_notation *notation, GArray *named,
+/* named: a copy of the request's columns, whose `found` is set. Returns NULL with *error. */
+sim_source *sim_source_open(const char *path, const sim_fit_request *request, GArray *named,
                             GError **error);
 void sim_source_free(sim_source *source);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(sim_source, sim_source_free)

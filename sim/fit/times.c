@@ -1,11 +1,14 @@
-/* Dates, times of day and durations. See notation.h. SPDX-License-Identifier: GPL-3.0-or-later */
+/* See times.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/fit/times.h"
 
 #include <math.h>
 #include <string.h>
 
-#include "sim/fit/notation.h"
+#include "sim/fit/numbers.h"
+#include "sim/units/measured.h"
 
-enum { DAY_S = 86400, JULIAN_DAY_OF_1970 = 719163 };
+enum { DAY_S = 86400, JULIAN_DAY_OF_1970 = 719163, SERIAL_DATE_OF_1970 = 25569 };
 
 /* The parts of a time, in whatever order they were written. */
 typedef struct time_parts {
@@ -15,6 +18,7 @@ typedef struct time_parts {
     char mark;                  /* behind the first field */
     char half;                  /* of the day: 'a', 'p' or 0 */
     bool has_clock, has_offset;
+    bool may_be_range;          /* "08:00-09:00" is a range, and not a time with an offset. */
     double clock_s;
     int32_t offset_s;
 } time_parts;
@@ -102,10 +106,33 @@ static bool take_date_or_clock(const char **at, time_parts *parts)
     return true;
 }
 
+/* Does the second time of a range follow? Without blanks, a hyphen may also begin an offset from
+ * UTC. It is a range then only if a time follows that is up to an hour later. */
+static bool is_end_of_range(const char *at, const time_parts *parts)
+{
+    if (!parts->has_clock)
+        return false;
+    if (g_str_has_prefix(at, " - ") || g_str_has_prefix(at, " to ") || *at == '~' ||
+        g_str_has_prefix(at, "\u2013") || (*at == '/' && parts->n_fields > 0))
+        return true;
+    if (*at++ != '-' || !g_ascii_isdigit(*at) || !parts->may_be_range)
+        return false;
+    double end_s;
+    const int64_t hours = take_time_number(&at);
+    if (hours > 1970 && (*at == '-' || *at == '/'))
+        return true;
+    if (take_clock(&at, hours, &end_s) == 0)
+        return false;
+    const double length_s = fmod(end_s - parts->clock_s + DAY_S, DAY_S);
+    return hours > 14 || (length_s > 0 && length_s <= 3600);
+}
+
 static bool split_time(const char *at, time_parts *parts)
 {
     bool good = true;
     while (good && *at) {
+        if (!g_ascii_isalnum(*at) && is_end_of_range(at, parts))
+            break;
         if (g_ascii_isdigit(*at))
             good = take_date_or_clock(&at, parts);
         else if (g_ascii_isalpha(*at))
@@ -168,9 +195,16 @@ static void note_utc_offset(sim_notation *notation, int32_t offset_s)
     notation->has_offset = true;
 }
 
+double sim_local_to_utc(GTimeZone *zone, double seconds)
+{
+    gint64 local = (gint64)seconds;
+    const int interval = g_time_zone_adjust_time(zone, G_TIME_TYPE_STANDARD, &local);
+    return seconds - g_time_zone_get_offset(zone, interval);
+}
+
 static sim_cell_state written_time(sim_notation *notation, const char *cell, double *seconds)
 {
-    time_parts parts = {0};
+    time_parts parts = {.may_be_range = !notation->has_offset && !strchr(cell, 'T')};
     if (!split_time(cell, &parts))
         return SIM_CELL_BAD;
     bool is_clock_only = parts.has_clock && parts.n_fields == 0;
@@ -184,11 +218,29 @@ static sim_cell_state written_time(sim_notation *notation, const char *cell, dou
         note_utc_offset(notation, parts.offset_s);
         *seconds -= parts.offset_s;
     } else if (notation->zone && !is_clock_only) {
-        gint64 local = (gint64)*seconds;
-        int interval = g_time_zone_adjust_time(notation->zone, G_TIME_TYPE_STANDARD, &local);
-        *seconds -= g_time_zone_get_offset(notation->zone, interval);
+        *seconds = sim_local_to_utc(notation->zone, *seconds);
     }
     return SIM_CELL_VALUE;
+}
+
+bool sim_cell_is_date_time(const char *cell)
+{
+    sim_notation notation = {0};
+    double seconds;
+    return strchr(cell, ':') && written_time(&notation, cell, &seconds) == SIM_CELL_VALUE &&
+           notation.has_clock && !notation.lacks_date;
+}
+
+/* Reads 202603042015 and 20260304201500, which are too large or too small for Unix times. */
+static bool is_compact_time(sim_notation *notation, const char *cell, double *seconds)
+{
+    const size_t n = strspn(cell, "0123456789");
+    if ((n != 12 && n != 14) || cell[n] || !g_str_has_prefix(cell, "20"))
+        return false;
+    char text[24];
+    g_snprintf(text, sizeof text, "%.4s-%.2s-%.2s %.2s:%.2s:%s", cell, cell + 4, cell + 6, cell + 8,
+               cell + 10, n == 14 ? cell + 12 : "00");
+    return written_time(notation, text, seconds) == SIM_CELL_VALUE;
 }
 
 /* The unit of a Unix time follows from its size: no other reading lies between 1989 and 2106. */
@@ -204,10 +256,16 @@ static double unix_time_unit(double number)
 static sim_cell_state numeric_time(sim_notation *notation, double number, double unit,
                                    double *seconds)
 {
+    if (notation->has_serial_dates && number > 0) {
+        notation->has_clock = true;
+        *seconds = round((fmin(number, 1e6) - SERIAL_DATE_OF_1970) * DAY_S);
+        *seconds = notation->zone ? sim_local_to_utc(notation->zone, *seconds) : *seconds;
+        return SIM_CELL_VALUE;
+    }
     if (unit == 0 && !notation->is_relative)
         unit = unix_time_unit(number);
     if (unit == 0)
-        unit = notation->units[SIM_DIMENSION_TIME];
+        unit = notation->units[SIM_DIMENSION_TIME].size;
     if (unit == 0)
         return SIM_CELL_NO_UNIT;
     *seconds = number * unit;
@@ -225,6 +283,8 @@ sim_cell_state sim_cell_time(sim_notation *notation, const char *cell, double un
     /* MySQL writes a date of zeros for a time that is not set. */
     if (sim_cell_is_empty(cell) || g_str_has_prefix(cell, "0000-00-00"))
         return SIM_CELL_EMPTY;
+    if (unit == 0 && is_compact_time(notation, cell, seconds))
+        return SIM_CELL_VALUE;
     double number;
     bool is_number = cell[strspn(cell, "0123456789.,eE+")] == '\0' &&
                      sim_cell_quantity(notation, cell, SIM_DIMENSION_TIME, 1, &number) ==
@@ -239,20 +299,54 @@ sim_cell_state sim_cell_time(sim_notation *notation, const char *cell, double un
                                                                               : state;
 }
 
+/* Reads a part of a duration such as "2 days, " or "30m". */
+static bool take_duration_part(const char **at, double *seconds)
+{
+    char word[12] = "";
+    const char *p = *at;
+    const int64_t count = take_time_number(&p);
+    p += *p == ' ';
+    size_t n = 0;
+    for (; g_ascii_isalpha(*p) && n + 1 < sizeof word; p++)
+        word[n++] = *p;
+    /* Among several parts, m can only mean minutes. */
+    const double size = strcmp(word, "m") == 0 ? 60 : strcmp(word, "w") == 0 ? 7 * DAY_S
+                      : n > 0 ? sim_measured_unit_size(word, SIM_DIMENSION_TIME) : 0;
+    if (size == 0 || !g_ascii_isdigit(**at))
+        return false;
+    *seconds += (double)count * size;
+    *at = p + strspn(p, ", :");
+    return true;
+}
+
 sim_cell_state sim_cell_duration(sim_notation *notation, const char *cell, double unit,
                                  double *seconds)
 {
-    if (!strchr(cell, ':'))
-        return sim_cell_quantity(notation, cell, SIM_DIMENSION_TIME, unit, seconds);
-    int64_t days = 0, hours = take_time_number(&cell);
-    if (g_str_has_prefix(cell, " day")) {
-        cell += strcspn(cell, "0123456789");
-        days = hours;
-        hours = take_time_number(&cell);
+    const sim_cell_state plain = strchr(cell, ':') ? SIM_CELL_BAD
+        : sim_cell_quantity(notation, cell, SIM_DIMENSION_TIME, unit, seconds);
+    if (plain != SIM_CELL_BAD)
+        return plain;
+    double parts_s = 0;
+    while (take_duration_part(&cell, &parts_s))
+        continue;
+    *seconds = 0;
+    if (*cell) {
+        if (!g_ascii_isdigit(*cell))
+            return SIM_CELL_BAD;
+        int colons = 0;
+        for (const char *p = cell; *p; p++)
+            colons += *p == ':';
+        int64_t hours = take_time_number(&cell);
+        /* The days precede the hours as in 2:01:30:00, 2.01:30:00 or 2-01:30:00. */
+        if (colons == 3 ? *cell == ':' : *cell == '.' || *cell == '-') {
+            parts_s += (double)hours * DAY_S;
+            cell++;
+            hours = take_time_number(&cell);
+        }
+        /* 1:30 is refused, since it may be hours or minutes. */
+        if (take_clock(&cell, hours, seconds) != 2 || *cell)
+            return SIM_CELL_BAD;
     }
-    /* 1:30 is refused: it may be hours or minutes. */
-    if (take_clock(&cell, hours, seconds) != 2 || *cell)
-        return SIM_CELL_BAD;
-    *seconds += (double)days * DAY_S;
+    *seconds += parts_s;
     return SIM_CELL_VALUE;
 }

@@ -21,8 +21,12 @@ static double measured_time_seconds(const char *text)
     char lower[16];
     if (g_strlcpy(lower, text, sizeof lower) >= sizeof lower)
         return 0;
-    for (char *c = lower; *c; c++)
+    /* Every part of every title is tried, so what cannot be a word is refused quickly. */
+    for (char *c = lower; *c; c++) {
+        if ((guchar)*c < 128 && !g_ascii_isalpha(*c))
+            return 0;
         *c = g_ascii_tolower(*c);
+    }
     const sim_unit *unit = sim_spelling_unit(SIM_DIMENSION_TIME,
                                              strcmp(lower, "millis") == 0 ? "ms" : lower);
     return unit ? sim_unit_size(unit) : 0;

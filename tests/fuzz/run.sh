@@ -11,7 +11,7 @@ samples() {
     case $1 in
     scenario) echo scenarios scenarios/paper scenarios/claims ;;
     trace) echo tests/data tests/fuzz/seeds/trace ;;
-    sweep | baseline | replay) echo "tests/fuzz/seeds/$1" ;;
+    sweep | baseline | replay | measurements) echo "tests/fuzz/seeds/$1" ;;
     policy | results) ;;
     *) echo tests/fuzz/corpus ;;
     esac
@@ -21,7 +21,7 @@ samples() {
 inputs() {
     case $1 in
     results) echo 30 ;;
-    replay | scenario) echo 2000 ;;
+    replay | scenario | measurements) echo 2000 ;;
     peer | sweep) echo 5000 ;;
     trace) echo 10000 ;;
     baseline) echo 50000 ;;

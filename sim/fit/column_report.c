@@ -1,0 +1,139 @@
+/* See column_report.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/fit/column_report.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/each.h"
+#include "analysis/base/format.h"
+#include "sim/fit/titles.h"
+
+enum { LONGEST_TITLE = 80 };
+
+/* Rows with these roles are recognised by the address of the text. */
+static const char first_bytes[] = "bytes", other_bytes[] = "bytes, added";
+
+static const char *role_of_session_column(const sim_columns *columns, int i, bool is_first_bytes)
+{
+    static const char *const texts[SIM_ROLES] = {
+        [SIM_ROLE_START] = "start", [SIM_ROLE_END] = "end", [SIM_ROLE_DURATION] = "duration",
+        [SIM_ROLE_DATE] = "date", [SIM_ROLE_END_DATE] = "date of the end",
+        [SIM_ROLE_UPDATE] = "end if open", [SIM_ROLE_SESSION_ID] = "id",
+        [SIM_ROLE_UNIQUE_ID] = "id", [SIM_ROLE_USER] = "user", [SIM_ROLE_CLIENT] = "user's address",
+        [SIM_ROLE_GATEWAY] = "gateway", [SIM_ROLE_GIGAWORDS_IN] = "gigawords",
+        [SIM_ROLE_GIGAWORDS_OUT] = "gigawords", [SIM_ROLE_TOTAL] = "total, not added"};
+    const sim_role role = sim_column_at(columns, i)->role;
+    if (sim_role_counts_bytes(role))
+        return is_first_bytes ? first_bytes : other_bytes;
+    return texts[role] && (i == columns->first[role] || role == SIM_ROLE_TOTAL) ? texts[role]
+                                                                                : "ignored";
+}
+
+static const char *role_of_series_column(const sim_columns *columns, int i)
+{
+    return i == columns->first[SIM_ROLE_TIME] ? "time"
+         : i == columns->first[SIM_ROLE_DATE] ? "date"
+         : i == columns->first[SIM_ROLE_UNIT] ? "unit"
+         : sim_column_at(columns, i)->is_label ? "name of the series" : "ignored";
+}
+
+static const char *unit_of_column_row(const sim_source *source, int i)
+{
+    const sim_columns *columns = source->columns;
+    const sim_column *column = sim_column_at(columns, i);
+    const bool is_time = i == columns->first[columns->has_sessions ? SIM_ROLE_START : SIM_ROLE_TIME]
+                         || (columns->has_sessions && i == columns->first[SIM_ROLE_END]);
+    if (is_time && source->notation.has_serial_dates)
+        return "serial date";
+    if (!columns->has_sessions ||
+        (!sim_role_counts_bytes(column->role) && i != columns->first[SIM_ROLE_DURATION]))
+        return "";
+    const sim_dimension dimension = sim_role_counts_bytes(column->role) ? SIM_DIMENSION_VOLUME
+                                                                        : SIM_DIMENSION_TIME;
+    const sim_title_unit unit = sim_title_find_unit(column->title, dimension);
+    const sim_stated_unit *stated = &source->notation.units[dimension];
+    return column->has_cell_units ? "in cells"
+         : unit.size > 0 ? analysis_print("%.*s", unit.end - unit.start, column->title + unit.start)
+         : column->unit > 0 ? sim_unit_base(dimension)->symbol
+         : stated->size > 0 ? g_intern_string(stated->text) : "";
+}
+
+/* A column that the user has named may have any title, so the scenario gets only its number. */
+static void warn_of_one_direction(const sim_columns *columns, sim_fit_texts *texts)
+{
+    int used = -1, n_used = 0, n_empty = 0;
+    for (int i = 0; i < (int)columns->all->len; i++) {
+        const sim_column *column = sim_column_at(columns, i);
+        if (!sim_role_counts_bytes(column->role))
+            continue;
+        used = column->bytes > 0 ? i : used;
+        n_used += column->bytes > 0;
+        n_empty += column->bytes == 0;
+    }
+    if (n_used != 1)
+        return;
+    const sim_column *column = sim_column_at(columns, used);
+    if (column->role == SIM_ROLE_BYTES && n_empty == 0 &&
+        (!sim_title_directions(column->title) ||
+         sim_title_has(column->title, SIM_TITLE_PREPOSITION)))
+        return;
+    sim_fit_warn(texts, "the bytes in %s are those of one direction, and the missing one may be "
+                 "the larger: %s",
+                 sim_fit_private(analysis_print("`%s`", sim_fit_title_text(column->title,
+                                                                           LONGEST_TITLE)),
+                                 analysis_print("column %d", used + 1)),
+                 n_empty > 0 ? "the other column is always empty or 0"
+                             : "name the columns of both, each with --column bytes=TITLE");
+}
+
+static bool has_table_row(const GArray *rows, guint n, const sim_fit_row *row)
+{
+    for (guint i = 0; i < n; i++) {
+        const sim_fit_row *known = &g_array_index(rows, sim_fit_row, i);
+        if (known->title == row->title && strcmp(known->role, row->role) == 0)
+            return true;
+    }
+    return false;
+}
+
+void sim_columns_report(const sim_source *source, sim_fit_texts *texts)
+{
+    const sim_columns *columns = source->columns;
+    const guint earlier = texts->rows->len;
+    bool is_first_bytes = true;
+    for (int i = 0; i < (int)columns->all->len; i++) {
+        const sim_column *column = sim_column_at(columns, i);
+        const sim_fit_row row = {
+            *column->title ? sim_fit_title_text(column->title, LONGEST_TITLE)
+                           : analysis_print("column %d", i + 1),
+            columns->has_sessions ? role_of_session_column(columns, i, is_first_bytes)
+                                  : role_of_series_column(columns, i),
+            unit_of_column_row(source, i), NAN};
+        is_first_bytes &= row.role != first_bytes;
+        if (!column->holds_series && !has_table_row(texts->rows, earlier, &row))
+            g_array_append_val(texts->rows, row);
+    }
+    if (columns->has_sessions)
+        warn_of_one_direction(columns, texts);
+}
+
+/* Only the share of the first column is stored with a session, so the others get a value only if
+ * there is just one of them. */
+void sim_columns_report_traffic(sim_fit_texts *texts, double bps, double first_column_bps)
+{
+    guint firsts = 0, others = 0;
+    ANALYSIS_EACH_IN(const sim_fit_row, row, texts->rows) {
+        firsts += row->role == first_bytes;
+        others += row->role == other_bytes;
+    }
+    ANALYSIS_EACH_IN(sim_fit_row, row, texts->rows) {
+        if (row->role != first_bytes && row->role != other_bytes)
+            continue;
+        if (row->role == first_bytes ? firsts == 1 : others == 1)
+            row->bps = row->role == first_bytes ? first_column_bps
+                                                : fmax(bps - first_column_bps, 0);
+        row->role = others == 1 || (others == 0 && sim_title_directions(row->title)) ? "direction"
+                                                                                     : "traffic";
+    }
+}

@@ -1,0 +1,367 @@
+/* See sample_check.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/fit/sample_check.h"
+
+#include <math.h>
+
+#include "analysis/base/each.h"
+#include "sim/fit/hour.h"
+
+/* With fewer samples than this, a series says too little about its usual values. */
+enum { ENOUGH_SAMPLES = 12 };
+
+static sim_sample *pending_samples(const sim_throughput *series)
+{
+    return (sim_sample *)(void *)series->pending->data;
+}
+
+static int by_sample_time(const void *a, const void *b)
+{
+    const sim_sample *x = a, *y = b;
+    return x->time_s != y->time_s ? (x->time_s < y->time_s ? -1 : 1)
+                                  : (x->line > y->line) - (x->line < y->line);
+}
+
+/* Dashboards draw one direction below the axis. Values with the rarer sign are errors, such as
+ * the difference across the reset of a counter, and become gaps. */
+static void settle_sample_signs(sim_throughput *series)
+{
+    sim_sample *s = pending_samples(series);
+    int64_t balance = 0;
+    for (guint i = 0; i < series->pending->len; i++)
+        balance += (s[i].value > 0) - (s[i].value < 0);
+    if (series->highest_bps == 0)
+        series->is_negative = balance < 0;
+    guint n = 0;
+    for (guint i = 0; i < series->pending->len; i++) {
+        s[i].value = series->is_negative ? -s[i].value : s[i].value;
+        if (s[i].value >= 0)
+            s[n++] = s[i];
+    }
+    series->unreadable += series->pending->len - n;
+    g_array_set_size(series->pending, n);
+}
+
+/* ---- repeated times ------------------------------------------------------------------------- */
+
+static void note_conflict(sim_conflict *conflict, const sim_throughput *series,
+                          const sim_sample *first, guint n)
+{
+    *conflict = (sim_conflict){.series = series, .n_lines = MIN(n, SIM_MOST_CONFLICT_LINES)};
+    for (guint i = 0; i < conflict->n_lines; i++)
+        conflict->lines[i] = first[i].line;
+}
+
+/* A few repeated times are normal, for example when the clock is put back, and are averaged. */
+static void merge_repeated_times(sim_throughputs *all, sim_throughput *series, sim_repeats repeats,
+                                 sim_conflict *conflict)
+{
+    sim_sample *s = pending_samples(series);
+    sim_conflict first = {0};
+    guint n = 0, conflicts = 0, copies = 0;
+    for (guint i = 0, end; i < series->pending->len; i = end) {
+        double sum = s[i].value;
+        bool differ = false;
+        for (end = i + 1; end < series->pending->len && s[end].time_s == s[i].time_s; end++) {
+            sum += s[end].value;
+            differ |= s[end].value != s[i].value;
+        }
+        if (differ && conflicts++ == 0)
+            note_conflict(&first, series, &s[i], end - i);
+        copies += end - i > 1 && !differ && sum > 0;
+        s[n] = s[i];
+        s[n].value = repeats == SIM_REPEATS_ADD ? sum : sum / (end - i);
+        /* Until the intervals are known, this member holds the number of averaged values. */
+        s[n++].interval_s = differ && repeats == SIM_REPEATS_AUTO ? (float)(end - i) : 1;
+    }
+    all->repeated += series->pending->len - n;
+    g_array_set_size(series->pending, n);
+    if (repeats == SIM_REPEATS_AUTO && 10 * conflicts >= n && !conflict->series)
+        *conflict = first;
+    if (repeats == SIM_REPEATS_AUTO && 2 * copies > n)
+        sim_series_doubt(series, SIM_DOUBT_COPIED_ROWS);
+}
+
+/* ---- counters ------------------------------------------------------------------------------- */
+
+typedef struct sample_trend {
+    guint rises, falls;
+    guint resets;               /* falls to below half */
+    guint wraps;                /* falls by more than 2^31 */
+    double highest;
+} sample_trend;
+
+static sample_trend trend_of_samples(const sim_throughput *series)
+{
+    const sim_sample *s = pending_samples(series);
+    sample_trend trend = {0};
+    for (guint i = 0; i < series->pending->len; i++) {
+        const double before = s[i > 0 ? i - 1 : 0].value;
+        trend.rises += s[i].value > before;
+        trend.falls += s[i].value < before;
+        trend.resets += s[i].value < before / 2;
+        trend.wraps += s[i].value < before - 0x1p31;
+        trend.highest = fmax(trend.highest, s[i].value);
+    }
+    return trend;
+}
+
+static bool reaches_32_bits(const sim_throughput *series, sample_trend trend)
+{
+    return series->dimension == SIM_DIMENSION_VOLUME && trend.highest > 0.97 * 0x1p32 &&
+           trend.highest <= 0x1p32;
+}
+
+/* A counter only rises, except when it is reset or wraps. The volumes of real traffic do so for
+ * some hours at most, since they fall every night. */
+static void recognise_counter(sim_throughput *series, sample_trend trend)
+{
+    const sim_sample *s = pending_samples(series);
+    const guint most_falls = trend.rises / (reaches_32_bits(series, trend) ? 3 : 20);
+    series->is_counter = series->role == SIM_ROLE_COUNTER;
+    if (series->dimension != SIM_DIMENSION_VOLUME || series->role == SIM_ROLE_VOLUME ||
+        series->is_counter || trend.rises < 5 || trend.falls > MIN(trend.resets, most_falls))
+        return;
+    series->is_counter = true;
+    if (s[series->pending->len - 1].time_s - s[0].time_s < 20 * SIM_HOUR_S)
+        sim_series_doubt(series, SIM_DOUBT_SHORT_COUNTER);
+}
+
+/* Each difference is given the time at which its interval begins. A reset leaves a gap. */
+static void differentiate_counter(sim_throughput *series)
+{
+    sim_sample *s = pending_samples(series);
+    const bool wraps = reaches_32_bits(series, trend_of_samples(series));
+    guint n = 0;
+    for (guint i = 0; i + 1 < series->pending->len; i++) {
+        const double seconds = s[i + 1].time_s - s[i].time_s;
+        double bytes = s[i + 1].value - s[i].value;
+        bytes += wraps && bytes < -0x1p31 ? 0x1p32 : 0;
+        if (bytes >= 0)
+            s[n++] = (sim_sample){s[i].time_s, 8 * bytes / seconds, s[i + 1].line,
+                                  (float)fmin(seconds, 1.5 * series->step_s + 1)};
+    }
+    g_array_set_size(series->pending, n);
+}
+
+/* ---- intervals ------------------------------------------------------------------------------ */
+
+static int by_gap_length(const void *a, const void *b)
+{
+    return (*(const float *)a > *(const float *)b) - (*(const float *)a < *(const float *)b);
+}
+
+/* Returns the median time between samples, or 0. */
+static double median_sample_gap(const sim_throughput *series)
+{
+    enum { MOST = 1001 };
+    const sim_sample *s = pending_samples(series);
+    if (series->pending->len < 2)
+        return 0;
+    float gaps[MOST];
+    const size_t all = series->pending->len - 1, n = MIN(all, MOST);
+    for (size_t i = 0; i < n; i++)
+        gaps[i] = (float)(s[i * all / n + 1].time_s - s[i * all / n].time_s);
+    qsort(gaps, n, sizeof *gaps, by_gap_length);
+    return gaps[(n - 1) / 2];
+}
+
+/* Timers are late, and times are often rounded to whole seconds. */
+static bool is_about_step(double gap_s, double step_s)
+{
+    return gap_s >= step_s / 2 && gap_s <= 1.5 * step_s + 1;
+}
+
+/* Do several equal gaps follow each other here? Archives keep older data at longer steps. */
+static bool is_run_of_gaps(const sim_sample *s, guint n, guint at)
+{
+    enum { RUN = 8 };
+    const double gap_s = s[at + 1].time_s - s[at].time_s;
+    guint from = at, to = at + 1;
+    while (to - from < RUN && from > 0 &&
+           fabs(s[from].time_s - s[from - 1].time_s - gap_s) < 0.05 * gap_s)
+        from--;
+    while (to - from < RUN && to + 1 < n &&
+           fabs(s[to + 1].time_s - s[to].time_s - gap_s) < 0.05 * gap_s)
+        to++;
+    return to - from == RUN;
+}
+
+/* Returns the interval of a volume, which is the usual step if a row is missing beside it. */
+static double interval_of_volume(const sim_throughput *series, guint i)
+{
+    const sim_sample *s = pending_samples(series);
+    const guint n = series->pending->len;
+    const double before_s = i > 0 ? s[i].time_s - s[i - 1].time_s : 0;
+    const double after_s = i + 1 < n ? s[i + 1].time_s - s[i].time_s : 0;
+    if (after_s > 0 && fabs(after_s - before_s) > 0.05 * after_s && is_run_of_gaps(s, n, i))
+        return after_s;
+    return before_s > 0 && (is_about_step(before_s, series->step_s) || is_run_of_gaps(s, n, i - 1))
+        ? before_s : series->step_s;
+}
+
+/* Missing rows leave gaps that are multiples of the step. Other gaps show that the rows are events,
+ * such as transfers, and not measurements at regular times. */
+static bool has_irregular_times(const sim_throughput *series)
+{
+    const sim_sample *s = pending_samples(series);
+    const guint n = series->pending->len;
+    guint odd = 0;
+    for (guint i = 0; i + 1 < n; i++) {
+        const double gap_s = s[i + 1].time_s - s[i].time_s, steps = gap_s / series->step_s;
+        const bool is_multiple = steps > 0.5 && steps < 4.5 && fabs(steps - round(steps)) < 0.1;
+        odd += !is_multiple && !is_about_step(gap_s, series->step_s) && !is_run_of_gaps(s, n, i);
+    }
+    return 5 * odd > n;
+}
+
+/* All samples of a rate have the same weight, so that their mean is the plain one. */
+static void convert_samples_to_rates(sim_throughput *series)
+{
+    const bool is_volume = series->dimension == SIM_DIMENSION_VOLUME;
+    if (is_volume && has_irregular_times(series)) {
+        series->is_irregular = true;
+        sim_series_doubt(series, SIM_DOUBT_IRREGULAR);
+    }
+    for (guint i = 0; i < series->pending->len; i++) {
+        sim_sample *s = &pending_samples(series)[i];
+        const double averaged = s->interval_s;
+        const double interval_s = is_volume ? interval_of_volume(series, i) : series->step_s;
+        s->value *= is_volume ? 8 / interval_s : 1;
+        s->interval_s = (float)interval_s;
+        if (averaged > 1 && s->value * averaged > series->conflict_bps) {
+            series->conflict_bps = s->value * averaged;
+            series->conflict_line = s->line;
+        }
+    }
+}
+
+/* ---- spikes --------------------------------------------------------------------------------- */
+
+/* Returns the highest value apart from the top 2 %, and the mean of the values up to it. */
+static double ordinary_level(const sim_sample *s, guint n, double *mean)
+{
+    enum { MOST_SPIKES = 64 };
+    const guint k = CLAMP(n / 50, 2, MOST_SPIKES);
+    double top[MOST_SPIKES + 1] = {0}, sum = 0;
+    for (guint i = 0; i < n; i++) {
+        guint at = k;
+        if (s[i].value <= top[at])
+            continue;
+        for (; at > 0 && s[i].value > top[at - 1]; at--)
+            top[at] = top[at - 1];
+        top[at] = s[i].value;
+    }
+    for (guint i = 0; i < n; i++)
+        sum += fmin(s[i].value, top[k]);
+    *mean = sum / n;
+    return top[k];
+}
+
+/* A real peak lasts longer than two samples. */
+static bool is_isolated_sample(const sim_sample *s, guint n, guint at)
+{
+    guint high = 0;
+    for (guint i = at > 2 ? at - 2 : 0; i < n && i <= at + 2; i++)
+        high += s[i].value > s[at].value / 2;
+    return high <= 2;
+}
+
+/* A spike is taken for false if it is 50 times too high, in a series that is not bursty anyway. */
+static void store_checked_samples(sim_throughputs *all, sim_throughput *series,
+                                  sim_outliers outliers)
+{
+    const sim_sample *s = pending_samples(series);
+    const guint n = series->pending->len;
+    double mean = 0;
+    const double level = n >= ENOUGH_SAMPLES && outliers != SIM_OUTLIERS_KEEP
+        ? ordinary_level(s, n, &mean) : 0;
+    for (guint i = 0; i < n; i++) {
+        if (level == 0 || s[i].value <= 2 * level || !is_isolated_sample(s, n, i)) {
+            sim_series_add_sample(all, series, &s[i]);
+            continue;
+        }
+        const sim_spike spike = {
+            .sample = s[i], .level_bps = level, .file = all->file,
+            .is_dropped = outliers == SIM_OUTLIERS_DROP ||
+                          (s[i].value > 50 * level && level < 5 * mean)};
+        if (!series->spikes)
+            series->spikes = g_array_new(FALSE, FALSE, sizeof spike);
+        g_array_append_val(series->spikes, spike);
+    }
+}
+
+/* ---- blocks --------------------------------------------------------------------------------- */
+
+/* Does the middle of this block fall into a quarter that an earlier block has filled? */
+static bool overlaps_earlier_block(const sim_throughput *series)
+{
+    const sim_sample *s = pending_samples(series);
+    const guint n = series->pending->len;
+    const int64_t middle = (int64_t)(s[n / 2].time_s / SIM_QUARTER_S);
+    return middle > (int64_t)(s[0].time_s / SIM_QUARTER_S) &&
+           middle < (int64_t)(s[n - 1].time_s / SIM_QUARTER_S) &&
+           sim_series_rate(series, middle, 1, SIM_SPIKES_NONE).quarters > 0;
+}
+
+static void prepare_pending_samples(sim_throughputs *all, sim_throughput *series,
+                                    sim_repeats repeats, sim_conflict *conflict)
+{
+    settle_sample_signs(series);
+    g_array_sort(series->pending, by_sample_time);
+    merge_repeated_times(all, series, repeats, conflict);
+    if (series->pending->len == 0)
+        return;
+    if (overlaps_earlier_block(series))
+        sim_series_doubt(series, SIM_DOUBT_UNORDERED);
+    const sample_trend trend = trend_of_samples(series);
+    if (series->samples == 0)
+        recognise_counter(series, trend);
+    series->rises += trend.rises;
+    series->falls += trend.falls;
+    if (!series->is_counter && reaches_32_bits(series, trend) && trend.wraps > 0)
+        sim_series_doubt(series, SIM_DOUBT_WRAPPED);
+}
+
+/* A series with few samples may have rows only while it is active, so the step of the longest
+ * series applies if it is shorter. Without any step, a sample stands for an hour. */
+static void choose_sample_step(const sim_throughputs *all, sim_throughput *series)
+{
+    const double own_s = median_sample_gap(series);
+    const bool is_short = series->pending->len < ENOUGH_SAMPLES;
+    if (series->step_s > 0 && (is_short || series->dimension == SIM_DIMENSION_RATE))
+        return;
+    series->step_s = own_s == 0 || (is_short && all->step_s < own_s) ? all->step_s : own_s;
+    series->step_s = series->step_s > 0 ? series->step_s : SIM_HOUR_S;
+}
+
+void sim_samples_check(sim_throughputs *all, const sim_fit_request *request,
+                       sim_conflict *conflict)
+{
+    const sim_throughput *longest = NULL;
+    bool has_counters = false;
+    ANALYSIS_EACH(sim_throughput, series, all->all) {
+        if (!series->pending)
+            continue;
+        prepare_pending_samples(all, series, request->repeats, conflict);
+        longest = !longest || series->pending->len > longest->pending->len ? series : longest;
+        has_counters |= series->is_counter;
+    }
+    if (longest && longest->pending->len > (all->step_s > 0 ? ENOUGH_SAMPLES : 1))
+        all->step_s = median_sample_gap(longest);
+    ANALYSIS_EACH(sim_throughput, series, all->all) {
+        if (!series->pending)
+            continue;
+        choose_sample_step(all, series);
+        /* The counter of an idle interface does not rise, but stands beside others that do. */
+        series->is_counter |= has_counters && series->samples == 0 && series->falls == 0 &&
+                              series->dimension == SIM_DIMENSION_VOLUME &&
+                              series->role != SIM_ROLE_VOLUME;
+        if (series->is_counter)
+            differentiate_counter(series);
+        else
+            convert_samples_to_rates(series);
+        store_checked_samples(all, series, request->outliers);
+        g_clear_pointer(&series->pending, g_array_unref);
+    }
+}

@@ -1,0 +1,182 @@
+/* See series_cells.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/fit/series_cells.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/format.h"
+#include "sim/fit/numbers.h"
+#include "sim/fit/texts.h"
+#include "sim/fit/titles.h"
+#include "sim/units/measured.h"
+
+static void set_plain_unit(sim_throughput *series, sim_unit_origin origin, sim_dimension dimension,
+                           double size, const char *text)
+{
+    series->plain_origin = origin;
+    series->plain_dimension = dimension;
+    series->plain_size = size;
+    series->unit_text = text;
+}
+
+/* A stated unit fills in what the title leaves open, and never replaces what it says. */
+static void apply_stated_unit(sim_throughput *series, sim_title_unit in_title,
+                              const sim_notation *notation)
+{
+    const bool is_volume = series->role == SIM_ROLE_VOLUME || series->role == SIM_ROLE_COUNTER;
+    const sim_dimension dimension = notation->units[SIM_DIMENSION_RATE].size > 0 && !is_volume
+        ? SIM_DIMENSION_RATE : SIM_DIMENSION_VOLUME;
+    const sim_stated_unit *stated = &notation->units[dimension];
+    const double bytes = stated->size / (dimension == SIM_DIMENSION_RATE ? 8 : 1);
+    /* A unit such as B/min agrees with a title in bytes, since only its time differs. */
+    g_autofree char *amount = stated->size > 0 ? g_strndup(stated->text, strcspn(stated->text, "/"))
+                                               : g_strdup("");
+    const bool may_be_place = in_title.trust == SIM_UNIT_IN_NAME && in_title.size > 1 &&
+                              dimension == SIM_DIMENSION_RATE;
+    const bool agrees = in_title.size > 0 && !may_be_place &&
+        (bytes == in_title.size ||
+         sim_measured_unit_size(amount, SIM_DIMENSION_VOLUME) == in_title.size);
+    if (in_title.trust == SIM_UNIT_CERTAIN)
+        return;
+    if (stated->size > 0 && (agrees || in_title.trust <= SIM_UNIT_IN_NAME)) {
+        set_plain_unit(series, agrees ? SIM_UNIT_FROM_FILE : SIM_UNIT_FROM_USER, dimension,
+                       stated->size, g_intern_string(stated->text));
+        if (in_title.size > 0 && !agrees && !sim_title_has(series->name, SIM_TITLE_QUERY))
+            sim_series_doubt(series, SIM_DOUBT_UNIT_IN_NAME);
+    } else if (in_title.size > 0 && !is_volume &&
+               (in_title.size <= 1 || in_title.trust == SIM_UNIT_WITHOUT_TIME)) {
+        sim_series_doubt(series, SIM_DOUBT_PER_SAMPLE);
+    }
+}
+
+static void skip_series(sim_throughput *series, const char *reason)
+{
+    series->is_skipped = true;
+    series->left_out = reason;
+    series->unit_text = "";
+}
+
+void sim_series_choose_unit(sim_throughput *series, const char *column_title,
+                            const sim_notation *notation)
+{
+    const char *title = column_title;
+    sim_title_unit unit = sim_title_traffic_unit(title);
+    if (unit.size == 0 && series->has_labels)
+        unit = sim_title_traffic_unit(title = series->name);
+    /* A formula may have multiplied the bytes that it names by anything. */
+    const bool is_formula = unit.trust == SIM_UNIT_IN_NAME && strpbrk(title, "(*") &&
+                            sim_title_has(title, SIM_TITLE_QUERY);
+    if (unit.size > 0 && !is_formula) {
+        const bool is_split = unit.dimension == SIM_DIMENSION_RATE &&
+                              sim_title_has(title + unit.end, SIM_TITLE_PER_SECOND);
+        set_plain_unit(series, SIM_UNIT_FROM_FILE, unit.dimension, unit.size,
+                       analysis_print("%.*s%s", unit.end - unit.start, title + unit.start,
+                                      is_split ? "/s" : ""));
+    }
+    apply_stated_unit(series, is_formula ? (sim_title_unit){0} : unit, notation);
+    if (series->role == SIM_ROLE_IGNORED)
+        skip_series(series, "ignored: --column");
+}
+
+/* Titles are consulted at the first value, since a unit in the cell outweighs their words. */
+static void consult_series_title(sim_throughput *series, sim_unit_origin origin,
+                                 sim_dimension dimension)
+{
+    g_autofree char *name = sim_title_without(g_strdup(series->name), SIM_TITLE_LABEL_KEY);
+    const bool has_unit = origin == SIM_UNIT_FROM_FILE;
+    const bool is_packets = sim_title_has(name, SIM_TITLE_PACKETS);
+    const bool is_storage = sim_title_has(name, SIM_TITLE_STORAGE);
+    const bool is_count = !has_unit && sim_title_has(name, SIM_TITLE_COUNT) &&
+                          !sim_title_has(name, SIM_TITLE_TRAFFIC) &&
+                          !sim_title_has(name, SIM_TITLE_DIRECTION);
+    const bool is_other = is_packets || is_storage || is_count ||
+                          sim_title_has(name, SIM_TITLE_OTHER_QUANTITY);
+    if (is_packets && !has_unit)
+        skip_series(series, "ignored: packets");
+    else if (!is_other || sim_series_is_chosen(series))
+        return;
+    else if (!has_unit || ((is_storage || is_packets) && dimension == SIM_DIMENSION_VOLUME))
+        skip_series(series, "ignored: not traffic");
+    else
+        series->may_be_other_quantity = true;
+}
+
+/* Does an unknown unit look like one of traffic, such as mb/s, rather than % or ms? */
+static bool resembles_traffic_unit(const char *unit)
+{
+    return g_regex_match_simple("^([kmgt]i?|kilo|mega|giga)? ?(b|bits?|bytes?|o)(ps|/.*)?$|^[kmg]$",
+                                unit, G_REGEX_CASELESS | G_REGEX_RAW, 0);
+}
+
+/* Returns the size of a cell's own unit, or 0. The user can settle an ambiguous one, such as mb/s,
+ * by stating it in an unambiguous case. */
+static double size_of_cell_unit(const sim_notation *notation, const char *unit,
+                                sim_dimension *dimension)
+{
+    for (*dimension = SIM_DIMENSION_VOLUME; *dimension <= SIM_DIMENSION_RATE; (*dimension)++) {
+        const sim_stated_unit *stated = &notation->units[*dimension];
+        const double size = sim_measured_unit_size(unit, *dimension);
+        if (size > 0 || (stated->size > 0 && g_ascii_strcasecmp(stated->text, unit) == 0))
+            return size > 0 ? size : stated->size;
+    }
+    return 0;
+}
+
+static void note_cell_unit(sim_throughput *series, const char *unit, bool is_first)
+{
+    static const char various[] = "in cells";
+    if (is_first)
+        series->unit_text = sim_fit_title_text(unit, 16);
+    else if (series->unit_text != various && strcmp(series->unit_text, unit) != 0)
+        series->unit_text = various;
+}
+
+sim_cell_state sim_series_read_cell(sim_throughput *series, sim_notation *notation,
+                                    const char *cell, const char *row_unit, double *value)
+{
+    const char *unit;
+    const sim_cell_state state = sim_cell_number(notation, cell, value, &unit);
+    /* Zero needs no unit, and does not show that of its series. */
+    if (state != SIM_CELL_VALUE || (*value == 0 && !*unit))
+        return state;
+    const bool is_first = !series->has_values;
+    sim_dimension dimension;
+    double size = *unit || *row_unit
+        ? size_of_cell_unit(notation, *unit ? unit : row_unit, &dimension) : 0;
+    if (size == 0 && *unit && resembles_traffic_unit(unit))
+        return SIM_CELL_ODD_UNIT;
+    if (size == 0 && (*unit || (*row_unit && !resembles_traffic_unit(row_unit)))) {
+        if (is_first)
+            skip_series(series, "ignored: not traffic");
+        return is_first ? SIM_CELL_VALUE : SIM_CELL_BAD;
+    }
+    sim_unit_origin origin = SIM_UNIT_FROM_FILE;
+    if (size > 0) {
+        note_cell_unit(series, *unit ? unit : row_unit, is_first);
+        series->doubts &= ~(1u << SIM_DOUBT_PER_SAMPLE | 1u << SIM_DOUBT_UNIT_IN_NAME);
+    } else {
+        origin = series->plain_origin;
+        size = origin == SIM_UNIT_FROM_NOWHERE ? 1 : series->plain_size;
+        dimension = origin == SIM_UNIT_FROM_NOWHERE ? SIM_DIMENSION_RATE : series->plain_dimension;
+    }
+    if (is_first) {
+        series->has_values = true;
+        series->dimension = dimension;
+        series->origin = origin;
+        consult_series_title(series, origin, dimension);
+    }
+    *value *= size;
+    const bool is_known = origin != SIM_UNIT_FROM_NOWHERE;
+    if (dimension != series->dimension || is_known != (series->origin != SIM_UNIT_FROM_NOWHERE))
+        return SIM_CELL_NO_UNIT;
+    return fabs(*value) < (dimension == SIM_DIMENSION_RATE ? 1e15 : 1e20) ? SIM_CELL_VALUE
+                                                                          : SIM_CELL_BAD;
+}
+
+const char *sim_series_unit_advice(double step_s)
+{
+    return analysis_print("If the values are rates, add --unit bit/s, or Mbit/s, B/s and so on. If "
+                          "each is the volume of its %s, or they are counters, add --unit B, or "
+                          "MB, bit and so on", step_s > 0 ? sim_fit_time_text(step_s) : "interval");
+}

@@ -1,0 +1,406 @@
+/* What the fitter makes of titles, values and spellings.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "fit_fixture.h"
+#include "sim/fit/column_table.h"
+#include "sim/fit/scenario_text.h"
+#include "sim/fit/times.h"
+
+#define COLUMNS(...) \
+    .columns = (const sim_named_column[]){__VA_ARGS__}, \
+    .n_columns = G_N_ELEMENTS(((const sim_named_column[]){__VA_ARGS__}))
+#define ROLE(name, text) {.role = SIM_ROLE_##name, .title = (text)}
+#define STATED_RATE(size, text) .units[SIM_DIMENSION_RATE] = {size, text}
+#define STATED_VOLUME(size, text) .units[SIM_DIMENSION_VOLUME] = {size, text}
+
+static const sim_fit_request plain = {0};
+
+/* Returns a value for a column and a time, or NAN for an empty cell. */
+typedef double cell_value(int column, int seconds);
+
+/* Column k has about 100 (k + 1) in the busy hour, with noise of its own. */
+static double noisy(int column, int seconds)
+{
+    return 100 * (column + 1) * fit_daily_curve(seconds) *
+           (1 + 0.05 * sin(seconds / 300.0 * (1.3 + 0.7 * column)));
+}
+
+/* Returns one day of samples; g_free. unit: follows the number in each cell. */
+static char *day_of(const char *titles, int step_s, const char *unit, cell_value *value)
+{
+    GString *out = g_string_new(NULL);
+    g_string_append_printf(out, "time,%s\n", titles);
+    g_auto(GStrv) columns = g_strsplit(titles, ",", -1);
+    for (int t = 0; t < 86400; t += step_s) {
+        g_string_append_printf(out, "%d", FIT_MIDNIGHT + t);
+        for (int k = 0; columns[k]; k++)
+            if (isnan(value(k, t)))
+                g_string_append_c(out, ',');
+            else
+                g_string_append_printf(out, ",%.2f%s", value(k, t), unit);
+        g_string_append_c(out, '\n');
+    }
+    return g_string_free(out, FALSE);
+}
+
+/* Checks the throughput within 2 %, and the warnings: NULL means that there must be none. */
+static sim_fit_result *fits(const char *text, sim_fit_request request, double mbps,
+                            const char *warning)
+{
+    g_autoptr(GError) error = NULL;
+    sim_fit_result *fit = fit_text(text, request, &error);
+    cr_assert_not_null(fit, "%s", error ? error->message : "");
+    g_autofree char *warnings = fit_warnings(fit);
+    cr_assert(fabs(fit->demand->bps / 1e6 / mbps - 1) < 0.02, "%g instead of %g Mbit/s: %.80s",
+              fit->demand->bps / 1e6, mbps, text);
+    cr_assert(warning ? strstr(warnings, warning) != NULL : !*warnings, "%.80s\n%s", text,
+              warnings);
+    return fit;
+}
+
+static void gives(const char *text, sim_fit_request request, double mbps, const char *warning)
+{
+    sim_fit_result_free(fits(text, request, mbps, warning));
+}
+
+static void day_gives(const char *titles, const char *unit, cell_value *value,
+                      sim_fit_request request, double mbps, const char *warning)
+{
+    g_autofree char *text = day_of(titles, 300, unit, value);
+    gives(text, request, mbps, warning);
+}
+
+static void is_refused(const char *text, sim_fit_request request, const char *message)
+{
+    g_autoptr(GError) error = NULL;
+    cr_assert_null(fit_text(text, request, &error));
+    cr_assert(strstr(error->message, message) != NULL, "%s", error->message);
+}
+
+/* Checks the roles of the series, which follow the row of the time. */
+static void has_roles(const char *titles, sim_fit_request request, const char *roles)
+{
+    g_autofree char *text = day_of(titles, 300, " Mb/s", noisy);
+    g_autoptr(GError) error = NULL;
+    g_autoptr(sim_fit_result) fit = fit_text(text, request, &error);
+    cr_assert_not_null(fit);
+    g_autoptr(GString) found = g_string_new(NULL);
+    for (guint i = 1; i < fit->texts->rows->len; i++)
+        g_string_append_printf(found, "%s%s", i > 1 ? "|" : "",
+                               g_array_index(fit->texts->rows, sim_fit_row, i).role);
+    cr_assert_str_eq(found->str, roles, "%s: %s", titles, found->str);
+}
+
+/* ---- titles --------------------------------------------------------------------------------- */
+
+Test(fit, a_word_is_a_direction_only_if_the_other_titles_agree)
+{
+    has_roles("recv eth0,trans eth0", plain, "direction|direction");
+    has_roles("gw1 ifHCInOctets,gw1 ifHCOutOctets", plain, "direction|direction");
+    has_roles("vpn-tx,vpn-in,vpn-ny,vpn-ca", plain, "site|site|site|site");
+    has_roles("Lyon in,Lyon out,gw1,gw2", plain,
+              "direction at lyon|direction at lyon|gateway at gw|gateway at gw");
+    day_gives("gw1 rx,gw2 rx", " Mb/s", noisy, plain, 300, "one direction");
+    day_gives("Lyon in,Lyon out,Nice in", " Mb/s", noisy, plain, 600, "`Nice in` (");
+    day_gives("Traffic in Mbit/s", "", noisy, plain, 100, NULL);
+}
+
+Test(fit, the_user_can_override_any_role)
+{
+    has_roles("vpn-in,vpn-out", (sim_fit_request){COLUMNS(ROLE(SITE, "vpn-*"))}, "site|site");
+    has_roles("Lyon,Nice", (sim_fit_request){COLUMNS(ROLE(GATEWAY, "*"))}, "gateway|gateway");
+    has_roles("gw1,gw2", (sim_fit_request){COLUMNS(ROLE(SITE, "GW1"))}, "site|site");
+    has_roles("entrada,salida,x", (sim_fit_request){COLUMNS(ROLE(DIRECTION, "*a"),
+                                                            ROLE(IGNORED, "x"))},
+              "ignored|direction|direction");
+    has_roles("Lyon,Nice,Total", (sim_fit_request){COLUMNS(ROLE(TOTAL, "Lyon"),
+                                                           ROLE(TRAFFIC, "Total"))},
+              "total, not added|site|site");
+    const char *rows = "time,host,Mbit/s\n1772496000,a,1\n1772496000,b,2\n1772496000,c,4\n";
+    gives(rows, (sim_fit_request){COLUMNS(ROLE(IGNORED, "b"))}, 5, "less than an hour");
+    gives(rows, (sim_fit_request){COLUMNS(ROLE(RATE, "b"))}, 2, "less than an hour");
+    is_refused(rows, (sim_fit_request){COLUMNS(ROLE(IGNORED, "d"))}, "no file has a column or");
+}
+
+static double third_is_sum(int column, int seconds)
+{
+    return column == 2 ? noisy(0, seconds) + noisy(1, seconds) : noisy(column, seconds);
+}
+
+Test(fit, a_total_is_left_out_only_if_its_parts_are_present)
+{
+    day_gives("Lyon,Nice,France", " Mb/s", third_is_sum, plain, 300, NULL);
+    day_gives("Lyon,Nice,South,Paris", " Mb/s", third_is_sum, plain, 700, NULL);
+    day_gives("Paris gw1,Paris gw2,Paris total,Lyon total", " Mb/s", third_is_sum, plain, 700,
+              NULL);
+    day_gives("Lyon,Total", " Mb/s", noisy, plain, 200, "counts instead of its parts");
+    day_gives("Lyon,Lyon max", " Mb/s", noisy, plain, 100, NULL);
+    day_gives("Lyon,Peak District", " Mb/s", noisy, plain, 300, "may mean a maximum");
+    /* The third column has the sum of the means, but not of the values. */
+    day_gives("Lyon,Nice,Paris,Lille", " Mb/s", noisy, plain, 1000, NULL);
+}
+
+Test(fit, volumes_are_divided_by_their_interval)
+{
+    const double mbps = 100 * 8 / 300.0;
+    day_gives("Traffic (MB)", "", noisy, plain, mbps, NULL);
+    day_gives("Madrid", " MB", noisy, plain, mbps, NULL);
+    day_gives("value", "", noisy, (sim_fit_request){STATED_VOLUME(1e6, "MB")}, mbps, NULL);
+    day_gives("bytes", "", noisy, plain, mbps / 1e6, "300 times as much");
+    day_gives("bytes", "", noisy, (sim_fit_request){STATED_RATE(8, "B/s")}, 800e-6, NULL);
+    day_gives("Bytes Total/sec", "", noisy, plain, 800e-6, NULL);
+    g_autofree char *bare = day_of("value", 300, "", noisy);
+    is_refused(bare, plain, "If each is the volume of its 300 s");
+}
+
+Test(fit, a_stated_unit_overrides_no_title)
+{
+    const sim_fit_request per_second = {STATED_RATE(8e6, "MB/s")};
+    day_gives("Traffic (MB)", "", noisy, per_second, 100 * 8 / 300.0, NULL);
+    day_gives("Lyon (kbit/s)", "", noisy, per_second, 0.1, NULL);
+    day_gives("net_bytes_sec,mem_free_mb", "", noisy, per_second, 800e-6, NULL);
+    day_gives("vpn-gb,Site B", "", noisy, per_second, 2400, "looks like another unit");
+    g_autofree char *packets = day_of("out_packets_sec", 300, "", noisy);
+    is_refused(packets, (sim_fit_request){STATED_RATE(8, "B/s"), COLUMNS(ROLE(RATE, "out*"))},
+               "ignored: packets");
+}
+
+static double third_is_unrelated(int column, int seconds)
+{
+    return column == 2 ? 20 + sin(seconds) : noisy(column, seconds);
+}
+
+static double second_is_tiny(int column, int seconds)
+{
+    return noisy(column, seconds) / (column == 1 ? 1e4 : 1);
+}
+
+Test(fit, other_numbers_do_not_become_sites_silently)
+{
+    const sim_fit_request mbps = {STATED_RATE(1e6, "Mbit/s")};
+    day_gives("Lyon,Nice", "", noisy, mbps, 300, NULL);
+    day_gives("Lyon,Nice,celsius", "", third_is_unrelated, mbps, 320, "`celsius` (");
+    day_gives("Lyon,mcs", "", second_is_tiny, mbps, 100, "thousand times below");
+    day_gives("traffic,celsius", "", noisy, mbps, 100, "other titles speak of traffic");
+    day_gives("Lyon (Mbit/s),celsius", "", noisy, plain, 100, "lack of a unit");
+    day_gives("Lyon (Mbit/s),Free (MB)", "", noisy, plain, 100, "this is a volume");
+}
+
+/* ---- values --------------------------------------------------------------------------------- */
+
+static double second_is_constant(int column, int seconds)
+{
+    return column == 1 ? 1000 : noisy(column, seconds);
+}
+
+static double second_is_negative(int column, int seconds)
+{
+    return noisy(column, seconds) * (column == 1 ? -1 : 1);
+}
+
+Test(fit, constant_and_negative_series)
+{
+    day_gives("Lyon,Link", " Mb/s", second_is_constant, plain, 1100, "never changes");
+    day_gives("Lyon,Link capacity", " Mb/s", second_is_constant, plain, 100, NULL);
+    day_gives("rx,tx", " Mb/s", second_is_negative, plain, 300, NULL);
+    day_gives("Lyon,signal", "", second_is_negative, (sim_fit_request){STATED_RATE(1e6, "Mbit/s")},
+              100, "never positive");
+}
+
+static double with_false_spike(int column, int seconds)
+{
+    return seconds == 3 * 3600 ? 1.2e6 : noisy(column, seconds);
+}
+
+static double with_burst(int column, int seconds)
+{
+    return noisy(column, seconds) + (seconds == 20 * 3600 + 1800 ? 600 : 0);
+}
+
+Test(fit, spikes)
+{
+    const sim_fit_request keep = {.outliers = SIM_OUTLIERS_KEEP};
+    const sim_fit_request drop = {.outliers = SIM_OUTLIERS_DROP};
+    day_gives("Lyon", " Mb/s", with_false_spike, plain, 100, "in line 38");
+    day_gives("Lyon", " Mb/s", with_false_spike, drop, 100, NULL);
+    day_gives("Lyon", " Mb/s", with_false_spike, keep, 1e5, NULL);
+    day_gives("Lyon", " Mb/s", with_burst, plain, 150, "may be false");
+    day_gives("Lyon", " Mb/s", with_burst, drop, 100, NULL);
+}
+
+static double first_lacks_evening(int column, int seconds)
+{
+    const bool is_evening = seconds >= 18 * 3600 && seconds < 23 * 3600;
+    return column == 0 && is_evening ? NAN : noisy(column, seconds);
+}
+
+static double second_has_one_sample(int column, int seconds)
+{
+    return column == 1 && seconds != 20 * 3600 + 1800 ? NAN : noisy(column, seconds);
+}
+
+Test(fit, gaps_and_coarse_samples)
+{
+    day_gives("Lyon,Nice", " Mb/s", first_lacks_evening, plain, 281,
+              "`Lyon` has a gap, 2026-03-03 18:00 to 2026-03-03 23:00");
+    day_gives("Lyon", " Mb/s", first_lacks_evening, plain, 88.5, "borders on a gap");
+    day_gives("Lyon,Nice", " Mb/s", second_has_one_sample, plain, 100 + noisy(1, 73800),
+              "too few samples");
+    g_autofree char *hourly = day_of("Lyon", 3600, " Mb/s", second_is_constant);
+    g_autoptr(sim_fit_result) fit = fits(hourly, plain, 102, "too far to show a peak");
+    cr_assert_null(strstr(fit->texts->report->str, "+0 %"));
+}
+
+/* This counter grows by 10 Mbit/s at night and by 20 Mbit/s from 20:00, and wraps at 2^32. */
+static double wrapping_counter(int column, int seconds)
+{
+    (void)column;
+    return fmod(1.25e6 * (seconds + MAX(seconds - 20 * 3600, 0)), 0x1p32);
+}
+
+Test(fit, counters_are_differentiated)
+{
+    day_gives("ifOctets", "", wrapping_counter, plain, 20, NULL);
+}
+
+Test(fit, several_rows_for_one_time)
+{
+    g_autoptr(GString) text = g_string_new("time,host,Mbit/s,port\n");
+    for (int i = 0; i < 48; i++)
+        g_string_append_printf(text, "%d,gw1,%d,eth0\n%d,gw1,%d,eth1\n", FIT_MIDNIGHT + 300 * i,
+                               i ? 100 + i % 2 : 0, FIT_MIDNIGHT + 300 * i, i ? 300 + i % 2 : 0);
+    is_refused(text->str, plain, "add --column name=port.");
+    gives(text->str, (sim_fit_request){COLUMNS(ROLE(NAME, "port"))}, 400, NULL);
+    gives(text->str, (sim_fit_request){.repeats = SIM_REPEATS_ADD}, 400, NULL);
+    gives(text->str, (sim_fit_request){.repeats = SIM_REPEATS_AVERAGE}, 200, NULL);
+}
+
+/* ---- sessions ------------------------------------------------------------------------------- */
+
+/* Each hour of a day has 40 sessions of 1 Mbit/s. */
+static GString *day_of_sessions(void)
+{
+    GString *text = g_string_new("user,start,duration_s,bytes_in,bytes_out\n");
+    for (int i = 0; i < 24 * 40; i++)
+        g_string_append_printf(text, "u%d,%d,3600,45000000,405000000\n", i,
+                               FIT_MIDNIGHT + 3600 * (i / 40));
+    /* This idle session shows that the file begins long before its busy hour. */
+    g_string_append_printf(text, "idle,%d,1,0,0\n", FIT_MIDNIGHT - 86400);
+    return text;
+}
+
+Test(fit, sessions_with_counters_at_the_limit)
+{
+    g_autoptr(GString) text = day_of_sessions();
+    for (int i = 0; i < 9; i++)
+        g_string_append_printf(text, "v%d,%d,600,4294967296,4294967296\n", i, FIT_MIDNIGHT + 36000);
+    g_autoptr(sim_fit_result) fit = fits(text->str, plain, 40, "(first in line 963)");
+    cr_assert_float_eq(g_array_index(fit->texts->rows, sim_fit_row, 3).bps, 4e6, 1);
+    cr_assert_float_eq(g_array_index(fit->texts->rows, sim_fit_row, 4).bps, 36e6, 1);
+    gives(text->str, (sim_fit_request){.outliers = SIM_OUTLIERS_DROP}, 40, NULL);
+    gives(text->str, (sim_fit_request){.outliers = SIM_OUTLIERS_KEEP}, 40 + 9 * 0x1p36 / 3600e6,
+          NULL);
+}
+
+Test(fit, parallel_flows_are_no_snapshots)
+{
+    g_autoptr(GString) snapshots = day_of_sessions(), flows = day_of_sessions();
+    for (int i = 0; i < 24 * 40; i++) {
+        const int start = FIT_MIDNIGHT + 3600 * (i / 40);
+        g_string_append_printf(snapshots, "u%d,%d,1800,22500000,202500000\n", i, start);
+        g_string_append_printf(flows, "u%d,%d,%d,0,%d\n", i, start, 100 + i * 37 % 700,
+                               i % 2 ? 900000000 : 0);
+    }
+    gives(snapshots->str, plain, 40, NULL);
+    gives(flows->str, plain, 80, NULL);
+    gives(snapshots->str, (sim_fit_request){COLUMNS(ROLE(IGNORED, "user"))}, 60,
+          "like repeated snapshots");
+}
+
+Test(fit, a_column_of_session_totals_is_found_by_its_values)
+{
+    gives("start,duration_s,a (MB),b (MB),c (MB)\n1772496000,3600,50,400,450\n",
+          (sim_fit_request){COLUMNS(ROLE(BYTES, "* (MB)"))}, 1, "few sessions");
+}
+
+Test(fit, a_status_file_ends_its_sessions_at_the_time_above_the_header)
+{
+    gives("CLIENTS\nUpdated,2026-03-03 21:00:00\n"
+          "Common Name,Real Address,Bytes Received,Bytes Sent,Connected Since\n"
+          "a,192.0.2.1:1,50000000,400000000,2026-03-03 20:00:00\n"
+          "ROUTES\nAddress,Common Name\n10.0.0.2,a\nEND\n", plain, 1, "status file");
+}
+
+/* ---- spellings ------------------------------------------------------------------------------ */
+
+Test(fit, times_and_ranges)
+{
+    static const struct { const char *text; int hour; } rows[] = {
+        {"3/13/2026 8:00:00 PM - 9:00:00 PM", 20}, {"2026-03-13 08:00-09:00", 8},
+        {"2026-03-13 20:00\u201320:15", 20}, {"2026-03-13 23:00 to 2026-03-14 00:00", 23},
+        {"2026-03-13T08:00:00Z/2026-03-13T09:00:00Z", 8}, {"2026-03-13 08:00-05:00", 13},
+        {"2026-03-13T04:00-05:00", 9}, {"2026-03-13 - 08:00", 8}, {"202603130800", 8},
+        {"2026-03-13 08:00 UTC+2", 6}};
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        sim_notation notation = {0};
+        double seconds = 0;
+        cr_assert_eq(sim_cell_time(&notation, rows[i].text, 0, &seconds), SIM_CELL_VALUE, "%s",
+                     rows[i].text);
+        cr_assert(seconds == FIT_MIDNIGHT + 10 * 86400 + rows[i].hour * 3600, "%s", rows[i].text);
+    }
+}
+
+Test(fit, durations_with_days)
+{
+    static const char *const good[] = {"01:02:03:04", "1d 02:03:04", "1.02:03:04", "1-02:03:04",
+                                       "1 day, 2:03:04", "1d2h3m4s", "26:03:04", "93784 s"};
+    static const char *const bad[] = {"1:30", "1:2:3:4:5", "1x2y", "soon", "::", "5 m"};
+    sim_notation notation = {0};
+    double seconds = 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(good); i++) {
+        cr_assert_eq(sim_cell_duration(&notation, good[i], 0, &seconds), SIM_CELL_VALUE, "%s",
+                     good[i]);
+        cr_assert(seconds == 93784, "%s", good[i]);
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(bad); i++)
+        cr_assert_neq(sim_cell_duration(&notation, bad[i], 0, &seconds), SIM_CELL_VALUE, "%s",
+                      bad[i]);
+}
+
+Test(fit, serial_dates_are_told_from_seconds)
+{
+    const sim_fit_request seconds = {.units[SIM_DIMENSION_TIME] = {1, "s"}};
+    g_autoptr(sim_fit_result) serial = fits("start,duration,bytes\n46084.8333333333,3600,45e7\n",
+                                            seconds, 1, "few sessions");
+    cr_assert(serial->demand->busy_hour.start_s == FIT_MIDNIGHT + 20 * 3600);
+    g_autoptr(sim_fit_result) relative = fits("start,duration,bytes\n45000.25,3600,45e7\n", seconds,
+                                              1, "few sessions");
+    cr_assert(relative->demand->busy_hour.start_s == 45000);
+}
+
+/* ---- output --------------------------------------------------------------------------------- */
+
+Test(fit, warnings_go_into_the_scenario_without_addresses)
+{
+    g_autofree char *text = day_of("Lyon,192.0.2.7", 300, " Mb/s", second_is_constant);
+    g_autoptr(sim_fit_result) fit = fits(text, plain, 1100, "ignore=192.0.2.7");
+    g_autofree char *scenario = sim_fitted_scenario(fit, &plain, "x.ini",
+                                                    (sim_fit_approximations){0});
+    cr_assert(strstr(scenario, "warning           series 2 (1 Gbit/s") != NULL, "%s", scenario);
+    cr_assert_null(strstr(scenario, "192"));
+}
+
+Test(fit, many_similar_series_are_summarised)
+{
+    g_autoptr(GString) titles = g_string_new("gw1");
+    for (int i = 2; i <= 30; i++)
+        g_string_append_printf(titles, ",gw%d", i);
+    g_autofree char *text = day_of(titles->str, 900, " Mb/s", noisy);
+    g_autoptr(sim_fit_result) fit = fits(text, plain, 46500, NULL);
+    g_autofree char *table = sim_column_table(fit->texts);
+    g_autofree char *expected = g_strdup_printf(
+        "  title             role     unit  busy hour\n"
+        "  time              time\n"
+        "  gw1 and 29 more   gateway  Mb/s  %s\n", sim_fit_rate_text(fit->demand->bps));
+    cr_assert_str_eq(table, expected);
+}
