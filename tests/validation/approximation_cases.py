@@ -102,7 +102,9 @@ class Cases:
             "unequal agents": "",
             "sites": f"{FIXED}; {ROOM}; policy.spill=70 %; policy.reserve=300 %",
             "site traffic": f"{FIXED}; {ROOM}; {self.second_traffic}; traffic x.site=b",
-            "session limit": f"home-agents.max-bindings={self.nodes // 5}",
+            # Long steps add to the delay of waiting nodes, and a long run has the longest steps.
+            "session limit": f"home-agents.max-bindings={self.nodes // 5}"
+                             + ("; traffic.step=1 s" if BRIEF in self.side.options else ""),
             "schedule": f"traffic.schedule=0 s 40 %, {at(0)} 40 %, {at(30)} 130 %",
             "crash": f"{self.fail('crash')}; failure f.until={at(25)}",
             "crash under fair": f"{self.fail('crash')}; policy=fair; traffic.load=70 %",
@@ -208,6 +210,9 @@ class Cases:
                                        + keys("correspondents", f"rate={rate(1)}", *limits),
             "delays": "home-link.delay=1 ms; correspondents.delay=20 ms; "
                       + keys("access", "delay=10 ms", "core-delay=1 ms"),
+            "lost load reports": keys("loss r", "message=router-advertisement", "from=ha1",
+                                      "to=ha0", "nth=2-5", f"start={self.at(0)}",
+                                      f"stop={self.at(30)}"),
             "lossy access": "access.loss=5 %",
             "lossy core": "home-link.loss=1 %; correspondents.loss=2 %"}
 

@@ -35,7 +35,7 @@ from approximation_cases import BASES, FILES, Cases, Side
 TOLERANCE = {"loss_ratio": (0.001, 0.1), "delay_mean": (0.0, 0.1), "jain_load": (0.01, 0.0),
              "peak/mean": (0.0, 0.04), "mean_load": (0.0, 0.1)}
 # The replications after each stage, and Student's t for a two-sided test at 0.1 %.
-STAGES = {3: math.inf, 12: 4.59, 36: 3.60, 108: 3.39}
+STAGES = {3: math.inf, 6: 8.61, 12: 4.59, 36: 3.60, 108: 3.39}
 UNRELIABLE = "the results are unreliable: "
 # How a warning names each approximation.
 SUBJECT = {"fluid": "fluid mode", "sample": "sample", "steady_start": "steady-start"}
@@ -113,7 +113,7 @@ class Gap(NamedTuple):
 def mean_with_control(values: list[float], control: list[float]) -> tuple[float, float]:
     """Return the mean of the values where the control variate is 0, and its standard error."""
     n = len(values)
-    if n < 10 or statistics.stdev(control) < 0.005:
+    if n < 6 or statistics.stdev(control) < 0.005:
         return statistics.fmean(values), statistics.stdev(values) / math.sqrt(n)
     slope, intercept = statistics.linear_regression(control, values)
     variance = sum((y - intercept - slope * x) ** 2 for x, y in zip(control, values)) / (n - 2)
