@@ -304,13 +304,24 @@ bool model_has_scripted_loss(const model_settings *s)
     return sim_config_instance(s->config, "loss", 0) != NULL;
 }
 
-bool model_has_numbered_data_loss(const model_settings *s)
+static bool loses_data(const model_settings *s, bool only_by_number)
 {
     const sim_section *loss;
     bool any = false;
     for (size_t i = 0; (loss = sim_config_instance(s->config, "loss", i)); i++) {
         const model_loss_config *c = loss->base;
-        any |= *c->nth && (c->message == MIP6_MSG_NONE || c->message == MIP6_MSG_DATA);
+        any |= (*c->nth || !only_by_number) &&
+               (c->message == MIP6_MSG_NONE || c->message == MIP6_MSG_DATA);
     }
     return any;
+}
+
+bool model_has_scripted_data_loss(const model_settings *s)
+{
+    return loses_data(s, false);
+}
+
+bool model_has_numbered_data_loss(const model_settings *s)
+{
+    return loses_data(s, true);
 }

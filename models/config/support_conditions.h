@@ -40,4 +40,5 @@ bool model_has_ipsec_payload(const model_settings *s);
 bool model_has_virtual_agents_or_links(const model_settings *s);
 bool model_has_threat(const model_settings *s);
 bool model_has_scripted_loss(const model_settings *s);
+bool model_has_scripted_data_loss(const model_settings *s);
 bool model_has_numbered_data_loss(const model_settings *s);

@@ -63,12 +63,16 @@ PRIORITY = "home-agents.signalling-priority=on"
 ROOM = "policy=assign:nearest-with-room"
 
 
+def joined(*options: str) -> str:
+    return "; ".join(options)
+
+
 def keys(section: str, *pairs: str) -> str:
-    return "; ".join(f"{section}.{pair}" for pair in pairs)
+    return joined(*(f"{section}.{pair}" for pair in pairs))
 
 
-SITES = (keys("site a", "agents=ha0-ha1", "cells=0-2") + "; "
-         + keys("site b", "agents=ha2-ha3", "cells=3", "delay=30 ms"))
+SITES = joined(keys("site a", "agents=ha0-ha1", "cells=0-2"),
+               keys("site b", "agents=ha2-ha3", "cells=3", "delay=30 ms"))
 FIXED = f"{SITES}; mobility.placement=cells"
 
 
@@ -133,8 +137,9 @@ class Cases:
             "zipf": "traffic.rates=zipf; traffic.zipf-exponent=0.7",
             "lognormal rates": "traffic.rates=lognormal",
             "total rate": keys("traffic", f"rate={rate(0.7)}", "nodes=60 %"),
-            "probe": keys("traffic p", "probe=on", "model=poisson", f"node-rate={rate(0.001 / n)}")
-                     + ("; traffic p.step=4 s" if FLUID in self.side.options else ""),
+            "probe": joined(
+                keys("traffic p", "probe=on", "model=poisson", f"node-rate={rate(0.001 / n)}"),
+                "traffic p.step=4 s" if FLUID in self.side.options else ""),
             "overload": "traffic.load=115 %",
             "fragments": "traffic.packet-size=4000 B; traffic.load=90 %; home-link.mtu=2000 B; "
                          "access.mtu=2000 B",
@@ -149,6 +154,7 @@ class Cases:
         at, n, mn = self.at, self.nodes, "mobile-nodes"
         clock = 8 * 3600 - self.side.warm_up
         return {
+            "slow start": f"{mn}.start-window=10 s" if STEADY in self.side.options else "",
             "permanent sessions": f"{mn}.session-length=0 s",
             "fixed sessions": keys(mn, "session-distribution=fixed", "count=0",
                                    f"session-rate={n / 10} /min"),
@@ -157,57 +163,66 @@ class Cases:
             "classes": f"{self.second_traffic}; nodes x.count={n // 10}; nodes x.lifetime=60 s; "
                        "traffic x.class=x",
             "flash crowd": keys(mn, f"crowd={n // 4}", f"crowd-start={at(5)}", "crowd-window=3 s"),
-            "unmodified nodes": f"policy=fair; {SKEW}; nodes x.count=20; "
-                + keys("nodes x", "unmodified=50 %", "knows-switch=50 %") + "; "
-                + keys(mn, "unmodified=30 %", "knows-switch=70 %", "knows-redirect=80 %",
-                       "on-dad-failure=return"),
-            "route optimisation": f"{mn}.route-optimise=100 %; traffic.load=100 %; "
-                + keys("correspondents", "route-optimise=50 %", "count=4"),
-            "waypoint": keys("mobility", "model=random-waypoint", "speed-min=2 m/s",
-                             "speed-max=15 m/s", "pause-min=0.5 s", "pause-max=1 s") + "; "
-                + keys("access", "routers=16", "width=1200 m", "height=800 m", "l2-delay=80 ms",
-                       "movement-detection=50 ms", "dad=on", "dad-timeout=100 ms"),
-            "sojourn": keys("mobility", "model=exponential-sojourn", "handover-rate=0.5 /min")
-                + "; " + keys("access", "detect-by=advertisements", "ra-min-interval=100 ms",
-                              "ra-max-interval=300 ms"),
-            "sojourn with sites": f"{SITES}; {ROOM}; "
-                + keys("mobility", "model=exponential-sojourn", "mean-sojourn=50 s"),
-            "commute": keys("mobility", "model=commute", "spread=20 s", "centre=100 m",
-                            "speed=30 m/s", "leave=08:00:05", "return=16:00")
-                + f"; scenario.clock-start={clock // 3600:02}:{clock // 60 % 60:02}:"
-                f"{clock % 60:02}",
-            "trace": f"{mn}.session-length=0 s; {mn}.count=200; "
-                + keys("mobility", "model=trace", "file=cross.movements", "format=bonnmotion",
-                       "coordinates=metres", "at-end=stay", "persons=off", "trace-start=0 s")}
+            "unmodified nodes": joined(
+                "policy=fair", SKEW,
+                keys("nodes x", "count=20", "unmodified=50 %", "knows-switch=50 %"),
+                keys(mn, "unmodified=30 %", "knows-switch=70 %", "knows-redirect=80 %",
+                     "on-dad-failure=return")),
+            "route optimisation": joined(
+                f"{mn}.route-optimise=100 %", "traffic.load=100 %",
+                keys("correspondents", "route-optimise=50 %", "count=4")),
+            "waypoint": joined(
+                keys("mobility", "model=random-waypoint", "speed-min=2 m/s", "speed-max=15 m/s",
+                     "pause-min=0.5 s", "pause-max=1 s"),
+                keys("access", "routers=16", "width=1200 m", "height=800 m", "l2-delay=80 ms",
+                     "movement-detection=50 ms", "dad=on", "dad-timeout=100 ms")),
+            "sojourn": joined(
+                keys("mobility", "model=exponential-sojourn", "handover-rate=0.5 /min"),
+                keys("access", "detect-by=advertisements", "ra-min-interval=100 ms",
+                     "ra-max-interval=300 ms")),
+            "sojourn with sites": joined(
+                SITES, ROOM, keys("mobility", "model=exponential-sojourn", "mean-sojourn=50 s")),
+            "sojourn at one site": "mobility.model=exponential-sojourn; mobility.mean-sojourn=50 s",
+            "commute": joined(
+                keys("mobility", "model=commute", "spread=20 s", "centre=100 m", "speed=30 m/s",
+                     "leave=08:00:05", "return=16:00"),
+                f"scenario.clock-start={clock // 3600:02}:{clock // 60 % 60:02}:{clock % 60:02}"),
+            "trace": joined(
+                keys(mn, "session-length=0 s", "count=200"),
+                keys("mobility", "model=trace", "file=cross.movements", "format=bonnmotion",
+                     "coordinates=metres", "at-end=stay", "persons=off", "trace-start=0 s"))}
 
     def of_network(self) -> dict[str, str]:
         rate, pps, ha = self.rate, self.pps, "home-agents"
         limits = "queue-limit=50 packets", "queue-limit-bytes=100 kB"
         return {
-            "per-packet cost": f"{ha}.per-packet={0.2e6 / pps:.3f} us; traffic.load=85 %; "
-                               f"home-agent ha0.per-packet={2.5e6 / pps:.3f} us",
-            "packet limit": f"{PRIORITY}; {ha}.capacity-packets={pps:.0f} pps; traffic.load=85 %; "
-                            f"home-agent ha0.capacity-packets={pps / 5:.0f} pps",
+            "per-packet cost": joined(
+                PRIORITY, "mobile-nodes.lifetime=1 h", f"{ha}.per-packet={0.05e6 / pps:.3f} us",
+                f"home-agent ha0.per-packet={2.5e6 / pps:.3f} us", "traffic.load=85 %"),
+            "packet limit": joined(
+                PRIORITY, "mobile-nodes.lifetime=1 h", f"{ha}.capacity-packets={3 * pps:.0f} pps",
+                f"home-agent ha0.capacity-packets={pps / 5:.0f} pps", "traffic.load=85 %"),
             "packet limit, no priority": f"home-agent ha0.capacity-packets={pps / 5:.0f} pps; "
                                          "traffic.load=85 %",
             "small buffers": f"{ha}.queue-limit-bytes=6000 B",
-            "unequal buffers": f"{ha}.queue-limit-bytes=20 kB; {ha}.tunnel-overhead=60 B; "
-                + keys("home-agent ha0", *limits, f"max-bindings={self.nodes}")
-                + "; traffic.load=85 %",
+            "unequal buffers": joined(
+                keys(ha, "queue-limit-bytes=20 kB", "tunnel-overhead=60 B"), "traffic.load=85 %",
+                keys("home-agent ha0", *limits, f"max-bindings={self.nodes}")),
             "exponential service": f"{ha}.service=exponential",
             "preferences": f"policy=fair; {ha}.preference=1; home-agent ha0.preference=1; "
                            f"{ha}.legacy=off; home-agent ha3.legacy=on",
-            "unequal sites": f"{FIXED}; {ROOM}; " + keys("distance d", "between=a, b", "delay=9 ms")
-                + "; " + keys("site b", f"capacity={rate(0.3)}", f"capacity-packets={pps:.0f} pps",
-                              f"per-packet={0.2e6 / pps:.3f} us", "agent-queue-limit=50 packets",
-                              "agent-queue-limit-bytes=100 kB", f"max-bindings={self.nodes}"),
+            "unequal sites": joined(
+                FIXED, ROOM, keys("distance d", "between=a, b", "delay=9 ms"),
+                keys("site b", f"capacity={rate(0.3)}", f"capacity-packets={pps:.0f} pps",
+                     f"per-packet={0.2e6 / pps:.3f} us", "agent-queue-limit=50 packets",
+                     "agent-queue-limit-bytes=100 kB", f"max-bindings={self.nodes}")),
             "backhaul": f"{FIXED}; {ROOM}; correspondents.site=b; "
                         + keys("site a", f"rate={rate(0.8)}", limits[0]),
             "saturated backhaul": f"{FIXED}; {ROOM}; correspondents.site=b; "
                                   + keys("site a", f"rate={rate(0.4)}", limits[0]),
             "saturated cells": keys("access", f"rate={rate(0.17)}", *limits),
-            "links before the agents": keys("home-link", f"rate={rate(1.2)}", *limits) + "; "
-                                       + keys("correspondents", f"rate={rate(1)}", *limits),
+            "links before the agents": joined(keys("home-link", f"rate={rate(1.2)}", *limits),
+                                              keys("correspondents", f"rate={rate(1)}", *limits)),
             "delays": "home-link.delay=1 ms; correspondents.delay=20 ms; "
                       + keys("access", "delay=10 ms", "core-delay=1 ms"),
             "lost load reports": keys("loss r", "message=router-advertisement", "from=ha1",
@@ -219,14 +234,17 @@ class Cases:
     def of_protocol(self) -> dict[str, str]:
         at, ha, mn, crash = self.at, "home-agents", "mobile-nodes", self.fail("crash")
         return {
-            "discovery and DAD": keys("home-link", "dad=rfc", "dad-timeout=500 ms") + "; "
-                + keys(mn, "discovery=anycast", "start=6 s") + f"; {ha}.boot-window=2 s",
-            "timers": f"{PRIORITY}; {crash}; " + keys(
-                ha, "max-lifetime=400 s", "refresh-advice=60 %", "prefix-lifetime=1 h",
-                "sa-setup-delay=200 ms", "authentication=on") + "; " + keys(
-                mn, "refresh=70 %", "first-timeout=2 s", "initial-timeout=2 s", "max-timeout=8 s",
-                "failure-detection=3 s", "dhaad-timeout=1 s", "dhaad-retries=2", "dhaad-again=5 s",
-                "deregister-retries=1", "old-agent-time=5 s"),
+            "discovery and DAD": joined(
+                keys("home-link", "dad=rfc", "dad-timeout=500 ms"),
+                keys(mn, "discovery=anycast", "start=6 s"), f"{ha}.boot-window=2 s"),
+            "timers": joined(
+                PRIORITY, crash,
+                keys(ha, "max-lifetime=400 s", "refresh-advice=60 %", "prefix-lifetime=1 h",
+                     "sa-setup-delay=200 ms", "authentication=on"),
+                keys(mn, "refresh=70 %", "first-timeout=2 s", "initial-timeout=2 s",
+                     "max-timeout=8 s", "failure-detection=3 s", "dhaad-timeout=1 s",
+                     "dhaad-retries=2", "dhaad-again=5 s", "deregister-retries=1",
+                     "old-agent-time=5 s")),
             "neighbour cache": f"{crash}; " + keys(
                 "home-link", "reachable-time=10 s", "delay-first-probe=2 s", "retrans-timer=0.5 s",
                 "probes=2", "resolution-queue=20 packets"),
@@ -234,14 +252,15 @@ class Cases:
             "crash under least-load": f"{PRIORITY}; {crash}; policy=assign:least-load",
             "early crash": f"{PRIORITY}; traffic.load=60 %; "
                            + keys("failure f", "agent=ha1", "at=10 s"),
+            "agent that is down": "home-agent ha1.down=on; traffic.load=60 %",
             "early join": "home-agent ha0.join=10 s",
             "isolation": f"{PRIORITY}; {self.fail('isolate')}; traffic.load=60 %",
             "silent hang": f"{PRIORITY}; {self.fail('hang')}; failure f.hang-control=off; "
                            "traffic.load=60 %",
-            "short form of failures": f"{PRIORITY}; traffic.load=30 %; policy.drain-time=5 s; "
-                + "; ".join(keys(f"home-agent ha{i}", f"fail={at(10 * i)}",
-                                 f"recover={at(10 * i + 9)}", f"failure={kind}")
-                            for i, kind in enumerate(("hang", "isolate", "leave"))),
+            "short form of failures": joined(
+                PRIORITY, "traffic.load=30 %", "policy.drain-time=5 s",
+                *(keys(f"home-agent ha{i}", f"fail={at(10 * i)}", f"recover={at(10 * i + 9)}",
+                       f"failure={kind}") for i, kind in enumerate(("hang", "isolate", "leave")))),
             "active-standby": f"{PRIORITY}; system.kind=active-standby; system.groups=4; {crash}",
             "active-standby, no priority": f"system.kind=active-standby; system.groups=4; {crash}",
             "haha": f"{PRIORITY}; system.kind=haha; {crash}",
@@ -251,7 +270,8 @@ class Cases:
         cases = {
             **{name: f"policy={name}" for name in (
                 "static-dhaad", "hybrid:safe", "hybrid:tuned", "threshold", "forwarding-rate",
-                "acceptable-number", "dynamic-preference", "redirect", "two-choices", "oracle")},
+                "acceptable-number", "dynamic-preference", "redirect", "two-choices", "oracle",
+                "fair:tuned")},
             "program": "policy=./least.py",
             "near": f"policy=near; {FIXED}; policy.far=70 %",
             "projected load": "policy.project-load=on",

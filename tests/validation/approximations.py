@@ -78,7 +78,7 @@ class Program:
     def declared(self, cell: Cell) -> str:
         """Return `supported`, `unsupported` or `refused`, as the table says of the cell."""
         done = self.on_case("check", BASES[cell.mode][1], cell.case)
-        if "cannot represent" in done.stderr:
+        if re.search("cannot represent|scale: leaves fewer", done.stderr):
             return "refused"
         if done.returncode:
             raise Broken(done.stderr)
