@@ -9,6 +9,7 @@
 #include "sim/capacity/values.h"
 
 #define UNEXCUSED_LOSS "unexcused loss"     /* without that of sessions which may be rejected */
+#define BLOCKED_BEYOND_LOSS "blocked beyond loss"   /* see beyond_loss */
 #define LONG_RUN_EXCESS "long-run excess"   /* the loss once the queues of the agents are full */
 #define UNMET_DEMAND "unmet demand"         /* the same for elastic traffic, which slows down */
 
@@ -73,7 +74,8 @@ GArray *capacity_health_checks(const capacity_policy *p, const capacity_try *t)
     const double allowed = allowed_loss(p, capacity_mean(t, "sent_packets"));
     const double tolerated = isnan(allowed) ? CAPACITY_MOST_TURNED_AWAY : allowed;
     if (!limits_refusals(p))
-        add_check(checks, CAPACITY_BLOCKING, CAPACITY_BLOCKED, tolerated);
+        add_check(checks, CAPACITY_BLOCKING,
+                  isnan(allowed) ? CAPACITY_BLOCKED : BLOCKED_BEYOND_LOSS, tolerated);
     if (!t->network->has_downloads)
         add_check(checks, CAPACITY_OVERLOAD, LONG_RUN_EXCESS, tolerated);
     else if (!judges_downloads(p, t->network))
@@ -120,7 +122,7 @@ static double blocked_share(const capacity_try *t, double loss)
                          fmax(capacity_latest(t, CAPACITY_SIMULATED_NODES, 1), 1);
     const bool counts = capacity_latest(t, "refused_nodes", 0) > 0 || never > CAPACITY_MOST_LOSS;
     const double surplus = 1 - 1 / fmax(t->network->binding_load, 1);
-    return beyond_loss(fmax(counts ? never : 0, fmin(surplus, 2 * loss)), loss, 2);
+    return fmax(counts ? never : 0, fmin(surplus, 2 * loss));
 }
 
 static void derive_health_values(const capacity_policy *p, capacity_try *t)
@@ -137,6 +139,7 @@ static void derive_health_values(const capacity_policy *p, capacity_try *t)
                        fmax(capacity_latest(t, CAPACITY_LASTING_AGENT_LOAD, 0),
                             capacity_latest(t, "lasting_link_load", 0)));
     capacity_set_value(t, CAPACITY_BLOCKED, blocked_share(t, loss));
+    capacity_set_value(t, BLOCKED_BEYOND_LOSS, beyond_loss(blocked_share(t, loss), loss, 2));
 }
 
 /* ---- results that flatter the network -------------------------------------------------------- */

@@ -208,7 +208,8 @@ static void warn_of_doubts(remark_list *list, const capacity_policy *p, const ca
     const char *bias = capacity_bias_text(list->year->question, p);
     if (t->caveat && (t->stated.holds || capacity_first_unmet(p, t)))
         add_remark(list, "With %s, %s.", t->value, capacity_caveat_text(t));
-    if (t->stated.holds && capacity_mean(t, "busiest_load") > 1 && !n->has_downloads)
+    if (t->stated.holds && !n->has_downloads &&
+        capacity_mean(capacity_busiest(p, t->index), "busiest_load") > 1)
         add_remark(list, "Warning: the requirements allow the busiest %s to be overloaded at "
                    "times. 'busiest_load<100 %%' would rule that out.",
                    capacity_noun(list->year->question));

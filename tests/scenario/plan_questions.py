@@ -1,5 +1,5 @@
 """Asks `mip6sim plan` random questions, and checks its answers against each other, against a closed
-form and against `mip6sim compare`.
+form, and against `mip6sim compare` with the planned outage or the crash written out by hand.
 
 Usage: plan_questions.py MIP6SIM SEED...
 SPDX-License-Identifier: GPL-3.0-or-later
@@ -18,6 +18,7 @@ CAPACITY = 200e3                # of an ordinary agent, in bit/s
 WIRE = 1040 / 1000              # a tunnel adds 40 B to each packet
 MOST = 16                       # agents to try
 RUNS = 16
+DETECTION_S = 2                 # heartbeats reveal a crash after this time
 
 
 @dataclass(frozen=True)
@@ -83,20 +84,22 @@ def write_scenario(q, folder, count=3, down=(), stated=None):
     path.write_text(
         '[scenario]\nduration = 30 s\nwarm-up = 15 s\n[home-link]\ndad = off\n'
         f'[home-agents]\ncapacity = {CAPACITY:.0f} bit/s\nqueue-limit = 12 packets\n'
-        f'signalling-priority = on\n{agents}[mobile-nodes]\nstart-window = 4 s\n{nodes}\n'
+        f'signalling-priority = on\n{agents}[mobile-nodes]\nstart-window = 4 s\n'
+        f'discovery = direct\nfailure-detection = {DETECTION_S} s\n{nodes}\n'
         f'[traffic]\n{stated} = {amount}\n[policy]\nname = assign\nrule = round-robin\n')
-    return [str(path)] + [f'--set=home-agent {name}.join=29999 ms' for name in down]
+    return [str(path)] + [f'--set=home-agent {name}.down=on' for name in down]
 
 
 def mip6sim(*arguments):
     return subprocess.run([PROGRAM, *arguments, '-j', '1'], capture_output=True, text=True)
 
 
-def plan(q, folder):
+def plan(q, folder, crash=False):
     growth = ['--growth', f'{q.growth} %', '--years', '1'] if q.growth else []
     return mip6sim('plan', *write_scenario(q, folder), '--vary', f'{q.key}={q.fewest}..{MOST}',
                    '--json', '--failures', str(q.failures), '--require', q.requirement,
-                   '-r', str(RUNS), '-o', str(folder / 'plan.db'), *growth)
+                   '-r', str(RUNS), '-o', str(folder / 'plan.db'), *growth,
+                   *([] if crash else ['--no-crash']))
 
 
 class Answer:
@@ -147,6 +150,30 @@ def check_by_hand(q, answer, folder):
         assert done.returncode == (0 if tried['satisfied'] else 1), (q, tried, done.stdout[-400:])
 
 
+def check_crash(q, folder):
+    """Write the answer after a crash into the scenario, with [failure] sections and times of this
+    test's own. The requirement must hold after the recovery, and fail with significantly too few
+    agents."""
+    policy = json.loads(plan(q, folder, crash=True).stdout)['policies'][0]
+    crash = policy['after_crash']
+    assert int(crash['from']) >= int(policy['from']), (q, policy)
+    assert DETECTION_S <= crash['outage_s'] <= crash['holds_again_s'] <= 30, (q, crash)
+    for tried in crash['tried']:
+        if not (tried['sure'] or tried['value'] == crash['from']):
+            continue
+        network = write_scenario(q, folder, int(tried['value']), stated='rate')
+        with open(network[0], 'a') as scenario:
+            for name in tried['network']['down']:
+                scenario.write(f'[failure of_{name}]\nagent = {name}\nkind = crash\nat = 40 s\n')
+        # A verdict that is only probable may lie just on the other side with these times.
+        limit = q.limit * (1 if tried['sure'] else 1.5)
+        done = mip6sim('compare', *network, '-p', 'static-dhaad,assign:round-robin', '-r', '8',
+                       '-s', 'scenario.warm-up=70 s', '-s', 'scenario.duration=85 s',
+                       '--require', f'loss_ratio<{100 * limit:g} %',
+                       '-o', str(folder / f'crash{tried["value"]}.db'))
+        assert done.returncode == (0 if tried['satisfied'] else 1), (q, tried, done.stdout[-400:])
+
+
 def check_question(q, folder):
     """Returns whether the answer has a significant verdict on either side of its limit."""
     answer = Answer(q, folder)
@@ -166,6 +193,8 @@ def check_question(q, folder):
     if q.large == 1:
         check_closed_form(q, answer)
     check_by_hand(q, answer, folder)
+    if not q.trace:
+        check_crash(replace(q, failures=1), folder)
     return answer.enough < math.inf or answer.too_few > 0
 
 

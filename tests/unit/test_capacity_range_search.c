@@ -59,8 +59,7 @@ Test(capacity_range_search, a_hint_saves_tries_and_never_changes_the_limit)
             for (truth *t = both; t < both + 2; t++) {
                 capacity_range range;
                 const capacity_range_hints hints = {.near_limit = near};
-                cr_assert(capacity_range_search(N, hints, ask, t,
-                                           &range));
+                cr_assert(capacity_range_search(N, hints, ask, t, &range));
                 cr_assert(range.found && range.first == t->first && range.last == t->last);
                 if ((t == both ? limit - 1 : limit + 1) == near)
                     cr_assert_leq(t->n, 4, "limit %u, hint %u: %u tries", limit, near, t->n);
