@@ -16,6 +16,7 @@ typedef struct shape_files {
     int first_file[SIM_SKIPS];  /* among all files, from 1 */
     int n;
     bool lacks_date, has_snapshot;
+    bool needs_volume_unit;     /* A column of bytes has no unit of its own. */
 } shape_files;
 
 void sim_measurements_free(sim_measurements *data)
@@ -41,6 +42,9 @@ static void add_shape_file(shape_files *files, int number, const sim_source *sou
         files->tally.rows[why] += source->tally.rows[why];
     }
     files->has_snapshot |= source->is_snapshot;
+    ANALYSIS_EACH_IN(const sim_column, column, source->columns->all)
+        files->needs_volume_unit |= column->bytes > 0 && column->unit == 0 &&
+                                    !column->has_cell_units;
 }
 
 static void report_shape_files(const shape_files *files, const char *label, sim_fit_texts *texts)
@@ -89,14 +93,18 @@ static void finish_session_files(sim_measured_sessions *sessions, shape_files *f
 }
 
 static bool finish_series_files(sim_throughputs *all, const shape_files *files,
-                                sim_fit_texts *texts, GError **error)
+                                const shape_files *sessions, sim_fit_texts *texts, GError **error)
 {
     if (!sim_series_check(all, error))
         return false;
     report_shape_files(files, "series", texts);
     int64_t unreadable = 0;
-    ANALYSIS_EACH(const sim_throughput, series, all->counted)
+    ANALYSIS_EACH(sim_throughput, series, all->counted) {
         unreadable += series->unreadable;
+        if (sessions->needs_volume_unit && series->origin == SIM_UNIT_FROM_USER &&
+            series->dimension == SIM_DIMENSION_VOLUME && series->role != SIM_ROLE_VOLUME)
+            sim_series_doubt(series, SIM_DOUBT_UNIT_OF_SESSIONS);
+    }
     if (unreadable > 0)
         sim_fit_report(texts, "", "unreadable or negative values, taken as gaps: %s",
                        analysis_format_count((double)unreadable));
@@ -154,7 +162,7 @@ sim_measurements *sim_measurements_read(const sim_fit_request *request, sim_fit_
                          "the columns %s", column->title, titles);
             return NULL;
         }
-    if (data->series && !finish_series_files(data->series, &series, texts, error))
+    if (data->series && !finish_series_files(data->series, &series, &sessions, texts, error))
         return NULL;
     if (data->sessions)
         finish_session_files(data->sessions, &sessions, request->outliers, texts);

@@ -215,6 +215,17 @@ static bool has_irregular_times(const sim_throughput *series)
     return 5 * odd > n;
 }
 
+/* A column of remarks, such as a state, splits one series into several that take turns. */
+static bool has_many_gaps(const sim_throughput *series)
+{
+    const sim_sample *s = pending_samples(series);
+    const guint n = series->pending->len;
+    guint gaps = 0;
+    for (guint i = 0; i + 1 < n; i++)
+        gaps += s[i + 1].time_s - s[i].time_s > 1.4 * series->step_s + 1;
+    return n >= ENOUGH_SAMPLES && 6 * gaps > n;
+}
+
 /* All samples of a rate have the same weight, so that their mean is the plain one. */
 static void convert_samples_to_rates(sim_throughput *series)
 {
@@ -222,6 +233,8 @@ static void convert_samples_to_rates(sim_throughput *series)
     if (is_volume && has_irregular_times(series)) {
         series->is_irregular = true;
         sim_series_doubt(series, SIM_DOUBT_IRREGULAR);
+    } else if (series->has_labels && has_many_gaps(series)) {
+        sim_series_doubt(series, SIM_DOUBT_PATCHY);
     }
     for (guint i = 0; i < series->pending->len; i++) {
         sim_sample *s = &pending_samples(series)[i];

@@ -37,8 +37,11 @@ static void apply_stated_unit(sim_throughput *series, sim_title_unit in_title,
     const bool agrees = in_title.size > 0 && !may_be_place &&
         (bytes == in_title.size ||
          sim_measured_unit_size(amount, SIM_DIMENSION_VOLUME) == in_title.size);
-    if (in_title.trust == SIM_UNIT_CERTAIN)
+    if (in_title.trust == SIM_UNIT_CERTAIN) {
+        if (in_title.dimension == SIM_DIMENSION_VOLUME && dimension == SIM_DIMENSION_RATE)
+            sim_series_doubt(series, SIM_DOUBT_STATED_RATE_UNUSED);
         return;
+    }
     if (stated->size > 0 && (agrees || in_title.trust <= SIM_UNIT_IN_NAME)) {
         set_plain_unit(series, agrees ? SIM_UNIT_FROM_FILE : SIM_UNIT_FROM_USER, dimension,
                        stated->size, g_intern_string(stated->text));
@@ -154,7 +157,8 @@ sim_cell_state sim_series_read_cell(sim_throughput *series, sim_notation *notati
     sim_unit_origin origin = SIM_UNIT_FROM_FILE;
     if (size > 0) {
         note_cell_unit(series, *unit ? unit : row_unit, is_first);
-        series->doubts &= ~(1u << SIM_DOUBT_PER_SAMPLE | 1u << SIM_DOUBT_UNIT_IN_NAME);
+        series->doubts &= ~(1u << SIM_DOUBT_PER_SAMPLE | 1u << SIM_DOUBT_UNIT_IN_NAME |
+                            1u << SIM_DOUBT_STATED_RATE_UNUSED);
     } else {
         origin = series->plain_origin;
         size = origin == SIM_UNIT_FROM_NOWHERE ? 1 : series->plain_size;

@@ -65,6 +65,12 @@ static const struct {
     [SIM_DOUBT_UNIT_IN_NAME] = {
         "read in the unit of --unit, although a part of the title looks like another unit",
         "If the title is right, omit --unit", NULL},
+    [SIM_DOUBT_STATED_RATE_UNUSED] = {
+        "read as a volume, as the title says, and not as the rate in --unit",
+        "If the values are rates, correct the title. Otherwise add", "volume"},
+    [SIM_DOUBT_UNIT_OF_SESSIONS] = {
+        "read as the volume of each interval, in the unit that the sessions needed",
+        "If the values are rates, add another --unit, such as bit/s. Otherwise add", "volume"},
     [SIM_DOUBT_SHORT_COUNTER] = {
         "read as a counter, since the values only rise, but over less than a day",
         "If each value is the volume of one interval, add", "volume"},
@@ -77,6 +83,10 @@ static const struct {
     [SIM_DOUBT_IRREGULAR] = {
         "the times are irregular, so the volumes were added, and the time between rows counts as "
         "idle", "If each row is a session, name its start, duration and bytes with --column", NULL},
+    [SIM_DOUBT_PATCHY] = {
+        "these series have many gaps, which were filled with their means",
+        "If the names are only remarks on a single series, the demand is several times too high: "
+        "leave their column out with --column ignore=TITLE", NULL},
     [SIM_DOUBT_COPIED_ROWS] = {
         "several rows have the same time and value, and count once",
         "If they are different sources, the demand is at least twice as high: add --repeats add",
@@ -90,6 +100,13 @@ static const struct {
 static bool explains_omission(sim_doubt doubt)
 {
     return doubt <= SIM_DOUBT_TOTAL_BELOW_PARTS;
+}
+
+/* These doubts are whether a value is a volume per interval or per second. */
+static bool concerns_time(sim_doubt doubt)
+{
+    return doubt == SIM_DOUBT_PER_SAMPLE || doubt == SIM_DOUBT_STATED_RATE_UNUSED ||
+           doubt == SIM_DOUBT_UNIT_OF_SESSIONS;
 }
 
 static bool is_private_series(const sim_throughputs *all, const sim_throughput *series)
@@ -136,7 +153,7 @@ static const char *size_of_doubt(const GPtrArray *series, sim_doubt doubt, doubl
         sum_bps += fmax(one->mean_bps, 0);
     if (doubt == SIM_DOUBT_NO_UNIT)
         return "";
-    if (doubt == SIM_DOUBT_PER_SAMPLE && !first->is_counter)
+    if (concerns_time(doubt))
         return analysis_print(" (%s, or %.4g times as much if it is per second)",
                               sim_fit_rate_text(sum_bps), first->step_s);
     if (sum_bps < 1e-4 * bps)
@@ -151,13 +168,14 @@ static void warn_of_doubt(const sim_throughputs *all, sim_doubt doubt, double bp
     g_autoptr(GPtrArray) series = g_ptr_array_new();
     ANALYSIS_EACH(sim_throughput, one, all->all) {
         /* Neither a counter nor a sample per second leaves the time in doubt. */
-        const bool is_settled = doubt == SIM_DOUBT_PER_SAMPLE &&
-                                (one->is_counter || one->step_s == 1);
+        const bool is_settled = concerns_time(doubt) && (one->is_counter || one->step_s == 1);
         if (one->doubts >> doubt & 1 && explains_omission(doubt) == (one->left_out != NULL) &&
             !is_settled)
             g_ptr_array_add(series, one);
     }
-    if (series->len == 0)
+    /* Gaps multiply the demand only if several series fill each other's gaps. */
+    if (series->len == 0 ||
+        (doubt == SIM_DOUBT_PATCHY && (series->len == 1 || all->kind == SIM_SERIES_SESSIONS)))
         return;
     const char *role = doubt_texts[doubt].role;
     sim_fit_warn(texts, "%s%s: %s. %s%s", sim_series_names(all, series),

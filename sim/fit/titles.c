@@ -33,7 +33,8 @@ static const char *const title_patterns[SIM_TITLE_PARTS] = {
                               "(id|index)$"),
     [SIM_TITLE_STORAGE] = WORDS("mem(ory)?|ram|disk|swap|storage"),
     [SIM_TITLE_OTHER_QUANTITY] = "%|" WORDS("cpu|latency|rtt|errors|drops|discards|loss|"
-                                            "perc(ent)?"),
+                                            "perc(ent)?")
+                                 "|(?-i:[(\\[]([mn]?s|dBm?|°[CF])[)\\]]|_(ms|dbm)$)",
     [SIM_TITLE_TRAFFIC] = WORDS(TRAFFIC_WORDS "|volume|usage"),
     [SIM_TITLE_SPEED] = WORDS("throughput|bandwidth|i?rate|speed"),
     [SIM_TITLE_PER_SECOND] = "(/ ?|" WORD_START "per[ _]?)s(ec(ond)?)?" WORD_END,

@@ -156,7 +156,8 @@ Test(fit, volumes_are_divided_by_their_interval)
 Test(fit, a_stated_unit_overrides_no_title)
 {
     const sim_fit_request per_second = {STATED_RATE(8e6, "MB/s")};
-    day_gives("Traffic (MB)", "", noisy, per_second, 100 * 8 / 300.0, NULL);
+    day_gives("Traffic (MB)", "", noisy, per_second, 100 * 8 / 300.0, "as the title says");
+    day_gives("Lyon,ping (ms)", "", noisy, per_second, 800, NULL);
     day_gives("Lyon (kbit/s)", "", noisy, per_second, 0.1, NULL);
     day_gives("net_bytes_sec,mem_free_mb", "", noisy, per_second, 800e-6, NULL);
     day_gives("vpn-gb,Site B", "", noisy, per_second, 2400, "looks like another unit");
@@ -273,6 +274,16 @@ Test(fit, several_rows_for_one_time)
     gives(text->str, (sim_fit_request){COLUMNS(ROLE(NAME, "port"))}, 400, NULL);
     gives(text->str, (sim_fit_request){.repeats = SIM_REPEATS_ADD}, 400, NULL);
     gives(text->str, (sim_fit_request){.repeats = SIM_REPEATS_AVERAGE}, 200, NULL);
+}
+
+Test(fit, a_column_of_remarks_does_not_multiply_the_demand_silently)
+{
+    g_autoptr(GString) text = g_string_new("time,state,Mbit/s\n");
+    for (int i = 0; i < 288; i++)
+        g_string_append_printf(text, "%d,%s,%d\n", FIT_MIDNIGHT + 300 * i,
+                               i % 7 == 0 || i % 3 == 0 ? "calm" : "busy", 100 + i % 2);
+    gives(text->str, plain, 200, "many gaps");
+    gives(text->str, (sim_fit_request){COLUMNS(ROLE(IGNORED, "state"))}, 100, NULL);
 }
 
 /* ---- sessions ------------------------------------------------------------------------------- */
