@@ -177,12 +177,13 @@ regress: $(BINARY)
 	$(Q)$(BINARY) regress
 
 # How well does `regress --quick` notice faults in the balancing code? Neither target is a part of CI.
+# TRIES=30 gives a fault up after so many scenarios and policies, which makes the score a lower bound.
 SEED ?= 1
 N    ?= 100
 .PHONY: mutation regress-coverage
 mutation: deps-check
 	$(Q)$(MAKE) --no-print-directory dev
-	$(Q)python3 -B tests/mutation/score.py $(BUILD) $(SEED) $(N)
+	$(Q)python3 -B tests/mutation/score.py $(BUILD) $(SEED) $(N) $(TRIES)
 regress-coverage: deps-check
 	$(Q)$(MAKE) --no-print-directory dev
 	$(Q)python3 -B tests/mutation/coverage.py $(BUILD)

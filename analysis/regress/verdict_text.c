@@ -107,10 +107,13 @@ static void put_judged_metrics(const analysis_policy_verdict *v, const analysis_
                                GString *out)
 {
     ANALYSIS_EACH_IN(const analysis_finding, f, v->judged) {
-        if (f->result->answer != ANALYSIS_MOVED)
-            continue;
-        g_string_append_printf(out, "  %s, %u replications:\n", f->scenario, f->result->pairs);
-        analysis_regress_moves(f->result, style, "    ", out);
+        g_autoptr(GString) lines = g_string_new(NULL);
+        ANALYSIS_EACH(const analysis_move, m, f->result->moves)
+            if (m->verdict != 0 || (m->moved && m->omits))
+                analysis_regress_move(m, style, "    ", lines);
+        if (lines->len > 0)
+            g_string_append_printf(out, "  %s, %u replications:\n%s", f->scenario, f->result->pairs,
+                                   lines->str);
     }
     if (v->kind == ANALYSIS_VERDICT_UNJUDGED)
         g_string_append(out, "  the calm scenarios have too few replications with a baseline\n");

@@ -150,6 +150,11 @@ static sim_regress_case *add_regress_case(const set_reader *s, const char *polic
     return c;
 }
 
+static bool is_wanted_label(const set_reader *s, const char *label)
+{
+    return !s->labels || g_ptr_array_find_with_equal_func(s->labels, label, g_str_equal, NULL);
+}
+
 static void add_listed_policy(const set_reader *s, const char *policy)
 {
     sim_plan *plan = plan_under(s, policy, s->errors);
@@ -157,7 +162,7 @@ static void add_listed_policy(const set_reader *s, const char *policy)
         return;
     bool quick = s->choice->form == SIM_REGRESS_QUICK;
     g_autofree char *label = quick ? sim_suite_label(plan->config) : g_strdup(plan->policy);
-    if (!s->labels || g_ptr_array_find_with_equal_func(s->labels, label, g_str_equal, NULL))
+    if (is_wanted_label(s, label))
         add_regress_case(s, policy, label, plan);
     else
         sim_plan_free(plan);
@@ -195,8 +200,10 @@ static void add_item_cases(const set_reader *s, const sim_regress *r)
     }
     g_autoptr(GPtrArray) listed = listed_policies(r, s->item->file);
     guint before = s->errors->len;
-    for (guint i = 0; i < listed->len && s->errors->len == before; i++)
-        add_listed_policy(s, g_ptr_array_index(listed, i));
+    ANALYSIS_EACH(const char, policy, listed)
+        /* The list of all built-in policies consists of labels, so it is filtered without plans. */
+        if (s->errors->len == before && (r->policies || is_wanted_label(s, policy)))
+            add_listed_policy(s, policy);
     for (guint i = 0; named && named[i]; i++)
         if (sim_scenario_is_file(named[i]))
             add_users_policy(s, named[i], g_ptr_array_index(s->labels, i));

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Measures what share of random one-line faults in the balancing code `regress --quick` notices.
 
-Usage: score.py BUILD SEED N, after `make dev`. `make mutation` calls it.
+Usage: score.py BUILD SEED N [TRIES], after `make dev`. `make mutation` calls it. With TRIES, a
+mutant is given up after so many cases, which saves time and makes the score a lower bound.
 
 All N mutants are compiled into one program, which reads two environment variables. MUTANT=NUMBER
 activates one mutant. PROBE=FILE activates none, but evaluates each mutated expression beside the
@@ -116,10 +117,10 @@ def spread_over_scenarios(cases):
     return sorted(cases, key=turn)
 
 
-def try_mutant(program, cases, number):
+def try_mutant(program, cases, number, tries):
     """Returns whether the mutant is noticed, and a remark."""
     candidates = spread_over_scenarios([case for case in cases if number in case.differing])
-    for case in candidates:
+    for case in candidates[:tries]:
         code = regress(program, case, MUTANT=str(number))
         if code != 0:
             how = ('' if code == 1 else ', by a time-out'
@@ -127,17 +128,18 @@ def try_mutant(program, cases, number):
             return True, f'{case.scenario} under {case.policy}{how}'
     if not candidates:
         return False, 'its value never differs'
-    return False, f'its value differs in {len(candidates)} cases, without effect'
+    return False, (f'its value differs in {len(candidates)} cases, without effect in the '
+                   f'{len(candidates[:tries])} that were tried')
 
 
-def main(build, seed, n):
+def main(build, seed, n, tries=None):
     numbered = dict(enumerate(mutants.draw(balancing.FILES, seed, n), 1))
     noticed = 0
     with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         program = build_program(build, numbered, pool)
         cases = cases_of(program)
         list(pool.map(lambda case: probe(program, case), cases))
-        results = pool.map(lambda number: try_mutant(program, cases, number), numbered)
+        results = pool.map(lambda number: try_mutant(program, cases, number, tries), numbered)
         for m, (is_noticed, remark) in zip(numbered.values(), results):
             noticed += is_noticed
             print('noticed ' if is_noticed else 'SURVIVED', f'{m.file}:{m.line}',
@@ -147,6 +149,6 @@ def main(build, seed, n):
 
 
 if __name__ == '__main__':
-    if len(sys.argv) != 4 or not (sys.argv[2] + sys.argv[3]).isdigit():
+    if len(sys.argv) not in (4, 5) or not all(word.isdigit() for word in sys.argv[2:]):
         sys.exit(__doc__)
-    main(sys.argv[1], int(sys.argv[2]), int(sys.argv[3]))
+    main(sys.argv[1], *map(int, sys.argv[2:]))

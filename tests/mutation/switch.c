@@ -3,9 +3,11 @@
 
 #include "tests/mutation/switch.h"
 
+#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 int mutant_active, mutant_probing;
 volatile int mutant_probed;
@@ -13,21 +15,24 @@ char mutant_seen[MUTANT_LIMIT];
 
 static const char *probe_file;
 
+/* A signal handler calls this, so it does not use stdio. */
 void mutant_note(void)
 {
+    char line[] = "00000\n";
+    for (int i = 4, rest = mutant_probed; i >= 0; i--, rest /= 10)
+        line[i] = (char)('0' + rest % 10);
     mutant_seen[mutant_probed] = 1;
-    FILE *out = fopen(probe_file, "a");
-    if (!out)
+    int out = open(probe_file, O_WRONLY | O_APPEND);
+    if (out < 0 || write(out, line, sizeof line - 1) < 0)
         abort();
-    fprintf(out, "%d\n", mutant_probed);
-    fclose(out);
+    close(out);
 }
 
 /* A probe that faults counts as a difference. The run is then repeated without that probe. */
 static void on_fault(int number)
 {
     if (mutant_probed)
-        mutant_note(); /* NOLINT(bugprone-signal-handler): the fault is not in the C library. */
+        mutant_note();
     _Exit(128 + number);
 }
 
