@@ -284,7 +284,9 @@ static void put_limit_sentence(const GPtrArray *years, guint policy, GString *ou
         g_string_append(out, p->stated.found ? "." : "");
         return;
     }
-    g_string_append(out, p->stated.found ? "; the" : analysis_print(" With %s, the", t->value));
+    g_string_append(out, p->stated.found ? "; the"
+                         : q->values->len == 1 ? " The"
+                                               : analysis_print(" With %s, the", t->value));
     g_string_append_printf(out, " busiest %s is at %s", capacity_noun(q), capacity_load_text(load));
     if (q->grows)
         g_string_append_printf(out, " %s", capacity_year_text(a->year));
@@ -298,7 +300,7 @@ static void put_limit_sentence(const GPtrArray *years, guint policy, GString *ou
 
 char *capacity_summary(const GPtrArray *years, guint policy)
 {
-    const capacity_policy *p = search_of_year(years, 0, policy, false);
+    const capacity_policy *p = search_of_year(years, 0, policy, true);
     GString *out = g_string_new(NULL);
     g_string_printf(out, "%s: ", p->name);
     if (p->requirements->len == 0)

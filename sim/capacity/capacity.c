@@ -84,6 +84,7 @@ static bool read_own_network(capacity_study *s, GPtrArray *errors)
                                     .most_growth = fmax(pow(1 + r->growth / 100, r->years), 1)};
     sim_policy_files_load(r->inputs.policies);
     s->question.method = s->method = capacity_method_new(&s->setup, &wishes);
+    s->question.crashes = s->question.crashes && !s->method->crash_obstacle;
     s->setup.assumed = s->method->assumed;
     s->setup.enlarged = s->method->samples;
     s->own = capacity_read(&s->setup, 0, NULL, errors);

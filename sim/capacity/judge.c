@@ -7,6 +7,7 @@
 
 #include "sim/capacity/evidence.h"
 #include "sim/capacity/health.h"
+#include "sim/capacity/ranking.h"
 #include "sim/capacity/values.h"
 
 /* ---- one requirement ------------------------------------------------------------------------- */
@@ -63,6 +64,13 @@ static double highest_plausible_load(const capacity_try *t)
     return fmax(x.n > 0 ? x.mean + spread + 3 * n->heaviest_node : 0, bindings);
 }
 
+bool capacity_may_be_lucky(const capacity_try *t)
+{
+    enum { WITH_SAMPLE = 5, WITH_ALL = 8 };
+    return t->recovery && t->network->herds &&
+           MAX(t->run_ids->len, t->rough_runs) < (t->network->scale > 1 ? WITH_SAMPLE : WITH_ALL);
+}
+
 /* Can Student's confidence interval be trusted? It needs values that are about normal, which sums
  * over many nodes are, and no rare overload that the runs so far may have missed. A limit on loss
  * withstands a small overload: one that, in one run of 20, would use up the rest of the limit. */
@@ -75,6 +83,8 @@ static bool is_free_of_rare_runs(const analysis_requirement *r, const capacity_t
         return false;
     if (!analysis_requirement_allows(r, mean))
         return true;        /* rare bad runs would only confirm the verdict */
+    if (capacity_may_be_lucky(t))
+        return false;
     const double demand = isnan(n->load) ? 0 : n->load * n->in_service;     /* in full agents */
     const bool on_loss = capacity_is_limit_on(r, "loss_ratio");
     return highest_plausible_load(t) <= 1 + (on_loss ? RARE * (r->value - mean) * demand : 0);
@@ -199,6 +209,25 @@ static void judge_try(const capacity_policy *p, capacity_try *t, capacity_verdic
     add_verdict(relaxed, &t->alone);
 }
 
+/* Values far from the limit get a single run. More of them would not change its verdict if a value
+ * with more load holds significantly, or if one with less load fails significantly. */
+static bool follows_from_another_value(const capacity_policy *p, const capacity_try *t)
+{
+    static const double LESS = 0.95, FAR_WITHIN = 0.25;     /* of the load, and of the limit */
+    const capacity_try *own = capacity_costliest(p, t->index);
+    ANALYSIS_EACH(const capacity_try, u, p->tries) {
+        if (u != capacity_find(p, u->index) || u->stated.holds != t->stated.holds ||
+            !capacity_is_firm(&u->stated, u))
+            continue;
+        const capacity_try *lighter = t->stated.holds ? own : u;
+        const capacity_try *heavier = t->stated.holds ? u : own;
+        const bool is_no_worse = lighter->stated.miss <= fmax(heavier->stated.miss, FAR_WITHIN);
+        if (lighter->network->load < LESS * heavier->network->load && is_no_worse)
+            return true;
+    }
+    return false;
+}
+
 void capacity_judge(const capacity_policy *p)
 {
     capacity_try **tries = (capacity_try **)(void *)p->tries->pdata;
@@ -211,6 +240,8 @@ void capacity_judge(const capacity_policy *p)
             tries[i]->relaxed = relaxed;
         }
     }
+    ANALYSIS_EACH(capacity_try, t, p->tries)
+        t->stated.is_significant = t->stated.is_significant || follows_from_another_value(p, t);
 }
 
 bool capacity_fails(const analysis_requirement *r, const capacity_try *t)

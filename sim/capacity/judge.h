@@ -9,6 +9,10 @@
  * neighbours. Each try must have runs. */
 void capacity_judge(const capacity_policy *policy);
 
+/* Might this crash have been lucky so far? If a policy herds, the timing of the load reports
+ * decides whether one agent gets all displaced sessions. A few similar runs then prove little. */
+bool capacity_may_be_lucky(const capacity_try *t);
+
 /* Does the mean over the try's runs exist, and fail this requirement? */
 bool capacity_fails(const analysis_requirement *r, const capacity_try *t);
 /* The first requirement that the try fails or has no value for, or NULL. */

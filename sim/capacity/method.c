@@ -138,6 +138,36 @@ static void assume_steady_start(const method_choice *c)
     c->method->assumes_steady_start = true;
 }
 
+/* What keeps a sample from representing a crash in the scenario, or NULL. Free with g_free. */
+static char *crash_obstacle_of(const method_choice *c)
+{
+    g_auto(GStrv) agents = model_agent_names(c->own, NULL);
+    const model_scenario_config *run = sim_config_section(c->own, "scenario")->base;
+    if (!c->setup.question->crashes || !agents)
+        return NULL;
+    g_autoptr(GArray) with_crash = sim_overrides_new();
+    sim_overrides_extend(with_crash, c->method->assumed);
+    capacity_set_time(with_crash, "home-agent", agents[0], "fail", run->duration_ns - 1);
+    method_choice crashing = *c;
+    crashing.setup.assumed = with_crash;
+    return obstacle_of_any_policy(&crashing, MODEL_SAMPLE);
+}
+
+/* If a sample cannot represent the crash, all sessions are simulated. Should they be too many, the
+ * planned outage keeps its sample, and the crash is left out. */
+static bool sample_suits_crash(const method_choice *c)
+{
+    g_autofree char *obstacle = crash_obstacle_of(c);
+    if (!obstacle)
+        return true;
+    if (model_nodes_present(c->own) * c->wishes->most_growth > CAPACITY_MOST_SIMULATED) {
+        c->method->crash_obstacle = g_steal_pointer(&obstacle);
+        return true;
+    }
+    add_reason_once(c->method->sample_obstacles, obstacle);
+    return false;
+}
+
 static bool chooses_sample(const method_choice *c)
 {
     const capacity_question *q = c->setup.question;
@@ -159,7 +189,7 @@ static bool chooses_sample(const method_choice *c)
             assume_steady_start(c);
         return false;
     }
-    return has_own || (some_policy_samples(c) && sample_saves_time(c));
+    return has_own || (some_policy_samples(c) && sample_saves_time(c) && sample_suits_crash(c));
 }
 
 /* ---- the mode -------------------------------------------------------------------------------- */
@@ -217,5 +247,6 @@ void capacity_method_free(capacity_method *m)
     g_ptr_array_unref(m->sample_limits);
     g_free(m->fluid_obstacle);
     g_free(m->steady_obstacle);
+    g_free(m->crash_obstacle);
     g_free(m);
 }

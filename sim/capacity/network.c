@@ -11,10 +11,12 @@
 #include "models/config/config_sites.h"
 #include "models/config/demand.h"
 #include "models/config/start.h"
+#include "models/config/support.h"
 #include "models/config/server.h"
 #include "models/mobility/mobility.h"
 #include "models/traffic/traffic.h"
 #include "sim/capacity/failures.h"
+#include "sim/scenario/value.h"
 #include "sim/units/quantity.h"
 
 const char *capacity_rate_text(double bps)
@@ -208,6 +210,7 @@ capacity_network *capacity_network_new(const sim_config *config)
         n->has_failures = s->n_failures > 0;
         read_measured_period(n, s, d);
         read_heaviest_node(n, s, d);
+        n->herds = model_herding_of(s) >= (s->sites ? MODEL_HERDS_WITH_SITES : MODEL_HERDS);
         n->has_sessions = s->mobile_nodes->session_ns > 0;
         n->has_trace = follows_trace(config);
         n->started_s = (double)(model_settings_start_ns(s) +
@@ -236,11 +239,13 @@ void capacity_network_free(capacity_network *n)
 /* A rate with six significant digits at most, as in "118.04 Gbit/s". Interned. */
 static const char *rate_setting(double bps)
 {
-    static const char *const prefixes[] = {"", "k", "M", "G"};
-    size_t i = 0;
-    for (bps = round(bps); bps >= 1000 && i + 1 < G_N_ELEMENTS(prefixes); i++)
-        bps /= 1000;
-    return analysis_print("%.*g %sbit/s", bps < 1e6 ? 6 : 15, bps, prefixes[i]);
+    static const sim_key rate = {.name = "rate", .kind = SIM_KEY_RATE, .def = "0 bit/s"};
+    int64_t last_digit = 1;
+    while (bps / (double)last_digit >= 1e6)
+        last_digit *= 10;
+    const int64_t rounded = MAX(llround(bps / (double)last_digit) * last_digit, 1);
+    g_autofree char *text = sim_value_print(&rate, &rounded);
+    return g_intern_string(text);
 }
 
 static const capacity_traffic *traffic_named(const capacity_network *n, const char *name)

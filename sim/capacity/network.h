@@ -42,6 +42,7 @@ typedef struct capacity_network {
     char *narrow_links;         /* "`rate` of [site c], 100 kbit/s": links of limited rate; or "" */
     const char *start_note;     /* see model_start_note */
     bool has_trace;
+    bool herds;                 /* the policy may send a burst of sessions to one agent */
     bool has_sessions;          /* nodes arrive and leave at random */
     bool has_downloads;         /* some traffic is elastic */
     bool has_failures;          /* agents fail during the run */

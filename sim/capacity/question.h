@@ -22,6 +22,7 @@ typedef struct capacity_method {
     GPtrArray *sample_obstacles;        /* char *: see model_obstacle */
     GPtrArray *sample_limits;           /* char *: see model_scale_largest */
     char *fluid_obstacle, *steady_obstacle;
+    char *crash_obstacle;       /* a sample does not support this crash, so none is simulated */
 } capacity_method;
 
 /* All members are borrowed. */
@@ -61,6 +62,10 @@ const analysis_requirement *capacity_limit_on(const GPtrArray *requirements, con
 #define CAPACITY_LOAD_METRICS "busiest_load peak_load mean_load"
 #define CAPACITY_REFUSAL_METRICS "never_served_nodes refused_nodes failed_registrations"
 #define CAPACITY_DELAY_METRICS "delay_mean delay_p50 delay_p90 delay_p99 delay_p999 delay_max"
+#define CAPACITY_FAILURE_METRICS \
+    "failure_outages failure_outages_unfinished failure_outage_mean failure_outage_median " \
+    "failure_outage_p99 failure_nodes_hit failure_nodes_unhurt survivors_jain_load " \
+    "survivors_peak_to_mean_load storm_bu_per_s storm_queue_packets"
 #define CAPACITY_DOWNLOAD_METRICS \
     "download_time_mean download_time_p50 download_time_p99 small_download_time_mean " \
     "small_download_time_p99 slowest_nodes_rate goodput downloads downloads_unfinished"

@@ -245,7 +245,7 @@ static void remark_on_search(remark_list *list, const capacity_policy *p, bool i
 
 /* ---- the crash ------------------------------------------------------------------------------- */
 
-/* "With 2, the crash of madrid leaves the busiest anchor at 107 % and a lasting loss of 3.1 %. Its
+/* "2, the crash of madrid leaves the busiest anchor at 107 % and a lasting loss of 3.1 %. Its
  * sessions are without service for 5 s, and the requirements hold again after 12 min." */
 static const char *aftermath_text(const capacity_question *q, const capacity_try *t)
 {
@@ -255,7 +255,7 @@ static const char *aftermath_text(const capacity_question *q, const capacity_try
         ? analysis_print("do not hold again within %s", rounded_time_text(r->watched_s))
         : analysis_print("hold again after %s", rounded_time_text(r->holds_again_s));
     return analysis_print(
-        "With %s, the crash of %s leaves %sa lasting loss of %s. The outage, which does not count, "
+        "%s, the crash of %s leaves %sa lasting loss of %s. The outage, which does not count, "
         "lasts %s, and the requirements %s.", t->value, t->failure->name,
         isnan(load) ? "" : analysis_print("the busiest %s at %s and ", capacity_noun(q),
                                           capacity_load_text(load)),
@@ -269,7 +269,7 @@ static void remark_on_failed_crash(remark_list *list, guint policy)
     const capacity_try *first = capacity_first_crash(list->year, policy);
     const capacity_try *nearest = capacity_nearest(p);
     if (first && !first->stated.holds)
-        add_remark(list, "%s", aftermath_text(q, first));
+        add_remark(list, "With %s", aftermath_text(q, first));
     if (p->stated.found)
         return;
     g_autofree char *bottleneck = capacity_bottleneck(p);
@@ -291,8 +291,8 @@ static void remark_on_withstood_crash(remark_list *list, const GPtrArray *years,
             continue;
         list->year = years->pdata[year];
         const capacity_question *q = list->year->question;
-        g_hash_table_remove_all(list->earlier);
-        add_remark(list, "%s", aftermath_text(q, capacity_busiest(p, capacity_limit(q, p)->index)));
+        const capacity_try *t = capacity_busiest(p, capacity_limit(q, p)->index);
+        add_remark(list, "With %s", aftermath_text(q, t));
         return;
     }
 }
@@ -317,9 +317,9 @@ GPtrArray *capacity_remarks(const GPtrArray *years, guint policy, analysis_resul
     return list.lines;
 }
 
-/* ---- the requirements ------------------------------------------------------------------------ */
+/* ---- remarks for all policies ---------------------------------------------------------------- */
 
-GPtrArray *capacity_requirement_remarks(const GPtrArray *years)
+GPtrArray *capacity_general_remarks(const GPtrArray *years)
 {
     const capacity_answer *first = years->pdata[0];
     const GPtrArray *requirements = first->question->requirements;
@@ -343,5 +343,10 @@ GPtrArray *capacity_requirement_remarks(const GPtrArray *years)
         g_ptr_array_add(lines, g_strdup(
             "Warning: elastic traffic slows down instead of losing packets, so loss does not "
             "measure its service. Require a download time, such as 'download_time_mean<2 s'."));
+    if (first->question->method->crash_obstacle)
+        g_ptr_array_add(lines, g_strdup_printf(
+            "Warning: a crash may need more, but was not simulated, since a sample cannot "
+            "represent %s. Change that in the scenario, or add --no-sample.",
+            first->question->method->crash_obstacle));
     return lines;
 }

@@ -8,8 +8,9 @@
 
 /* The remarks on a policy. With growth, each kind of remark is made for one year only. */
 GPtrArray *capacity_remarks(const GPtrArray *years, guint policy, analysis_results *results);
-/* Remarks on requirements that may not measure what the user means. */
-GPtrArray *capacity_requirement_remarks(const GPtrArray *years);
+/* Remarks for all policies: on requirements that may not measure what the user means, and on a
+ * crash that could not be simulated. */
+GPtrArray *capacity_general_remarks(const GPtrArray *years);
 
 /* Why the runs of a try may look better than the network is, or NULL. Interned. */
 const char *capacity_caveat_text(const capacity_try *t);

@@ -59,7 +59,6 @@ static void begin_larger_sample(capacity_policy *p, capacity_policy *before)
 
 static bool enlarge_sample(const capacity_question *q, capacity_policy *p, capacity_policy *before)
 {
-    static const double MOST_SIMULATED = 150000;    /* a run then takes about half a minute */
     const capacity_try *t = unsettled_try(q, p, before);
     if (!t && p->samples->len == 0)
         return false;
@@ -67,7 +66,7 @@ static bool enlarge_sample(const capacity_question *q, capacity_policy *p, capac
         remember_sample(q, before, p->samples);
     remember_sample(q, p, p->samples);
     p->is_unsettled = t && t->network->nodes / (double)t->network->scale * CAPACITY_ENLARGEMENT >
-                           MOST_SIMULATED;
+                           CAPACITY_MOST_SIMULATED;
     if (!t || p->is_unsettled)
         return false;
     begin_larger_sample(p, before);

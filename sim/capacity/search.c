@@ -146,9 +146,13 @@ static void want_more(search *x, guint policy, capacity_try *t, bool decides)
 {
     const capacity_verdict *v = &t->alone;
     const guint n = t->run_ids->len;
-    const guint most = most_runs(x, capacity_search_at(x->s->answer, policy), t);
+    const capacity_policy *p = capacity_search_at(x->s->answer, policy);
+    const guint most = most_runs(x, p, t);
     if (t->network->scale > 1) {
-        if (n < most && !sample_has_runs_enough(x, t, decides))
+        /* The small sample is the cheap place to try a crash several times. */
+        const bool needs_repeating = x->s->is_rough && v->holds && capacity_may_be_lucky(t) &&
+                                     t == capacity_find(p, t->index);
+        if (n < most && (needs_repeating || !sample_has_runs_enough(x, t, decides)))
             want_runs(x, policy, t, MIN((n + 1) / 2, most - n));
         return;
     }
@@ -192,6 +196,7 @@ static bool want_value(search *x, guint policy, guint index)
     capacity_forget(p, index);
     while (tries->len > 0) {
         capacity_try *t = g_ptr_array_steal_index(tries, 0);
+        t->rough_runs = capacity_accepting_runs(rough, t);
         capacity_add(p, t);
         want_runs(x, policy, t, runs);
     }

@@ -28,6 +28,16 @@ guint capacity_enlargement_for(const capacity_question *q, const capacity_policy
     return is_far ? p->enlarged / CAPACITY_ENLARGEMENT : p->enlarged;
 }
 
+guint capacity_accepting_runs(const capacity_policy *rough, const capacity_try *t)
+{
+    for (guint i = 0; rough && i < rough->tries->len; i++) {
+        const capacity_try *u = rough->tries->pdata[i];
+        if (u->index == t->index && strcmp(u->failure->name, t->failure->name) == 0)
+            return u->alone.holds ? u->run_ids->len : 0;
+    }
+    return 0;
+}
+
 static void keep_one_try(GPtrArray *tries, guint i)
 {
     capacity_try *t = g_ptr_array_steal_index(tries, i);

@@ -23,8 +23,16 @@ typedef struct year_study {
     GPtrArray *errors;
 } year_study;
 
+/* Nothing fails during a planned outage, so requirements on failures concern only the crash, unless
+ * the scenario has failures of its own. */
+static bool concerns_only_crash(const capacity_study *s, const analysis_requirement *r)
+{
+    return s->question.crashes && !s->base->has_failures &&
+           capacity_is_about(r, CAPACITY_FAILURE_METRICS);
+}
+
 /* An answer without tries. */
-static capacity_answer *answer_to_find(const year_study *y, guint enlarged)
+static capacity_answer *answer_to_find(const year_study *y, guint enlarged, bool is_after_crash)
 {
     const capacity_study *s = y->study;
     capacity_answer *answer = capacity_answer_new(&s->question);
@@ -37,8 +45,13 @@ static capacity_answer *answer_to_find(const year_study *y, guint enlarged)
                            (site = sim_config_instance(s->own->config, "site", i)); i++)
             capacity_begin(answer, label, site->name);
     }
-    for (guint i = 0; s->method->samples && i < capacity_n_searches(answer); i++)
-        capacity_search_at(answer, i)->enlarged = enlarged;
+    for (guint i = 0; i < capacity_n_searches(answer); i++) {
+        capacity_policy *p = capacity_search_at(answer, i);
+        p->enlarged = s->method->samples ? enlarged : 0;
+        for (guint k = p->requirements->len; !is_after_crash && k-- > 0;)
+            if (concerns_only_crash(s, p->requirements->pdata[k]))
+                g_ptr_array_remove_index(p->requirements, k);
+    }
     return answer;
 }
 
@@ -52,7 +65,7 @@ static bool search_and_confirm(const year_study *y, capacity_answer *answer,
     capacity_search search = {.most = y->study->request.most_runs, .outage = outage,
                               .setup = &setup, .runner = y->runner};
     if (method->samples || method->rough_steps) {
-        search.answer = answer->rough = answer_to_find(y, 1);
+        search.answer = answer->rough = answer_to_find(y, 1, setup.crashes);
         search.out = y->scratch_db;
         search.is_rough = true;
         setup.steps = method->rough_steps;
@@ -70,10 +83,11 @@ static bool search_and_confirm(const year_study *y, capacity_answer *answer,
     return good;
 }
 
-static bool check_measured_values(const capacity_answer *answer, GPtrArray *errors)
+static bool check_measured_values(const capacity_study *s, const capacity_answer *answer,
+                                  GPtrArray *errors)
 {
     ANALYSIS_EACH(const analysis_requirement, r, answer->question->requirements) {
-        bool any = false;
+        bool any = concerns_only_crash(s, r);
         ANALYSIS_EACH(const capacity_policy, p, answer->policies)
             any = any || !isnan(capacity_largest(capacity_nearest(p), r->metric));
         if (any)
@@ -133,13 +147,13 @@ static bool search_year(year_study *y)
     y->nodes = s->question.grows ? capacity_count_nodes(&y->setup, y->errors) : 0;
     if (isnan(y->nodes))
         return false;
-    capacity_answer *answer = answer_to_find(y, CAPACITY_ENLARGEMENT);
+    capacity_answer *answer = answer_to_find(y, CAPACITY_ENLARGEMENT, false);
     g_ptr_array_add(s->years, answer);
-    if (!search_and_confirm(y, answer, NULL) || !check_measured_values(answer, y->errors))
+    if (!search_and_confirm(y, answer, NULL) || !check_measured_values(s, answer, y->errors))
         return false;
     if (!s->question.crashes)
         return true;
-    answer->crash = answer_to_find(y, CAPACITY_ENLARGEMENT);
+    answer->crash = answer_to_find(y, CAPACITY_ENLARGEMENT, true);
     return search_and_confirm(y, answer->crash, answer) && follow_up_crashes(y, answer);
 }
 

@@ -47,7 +47,7 @@ static GArray *plan_texts_of(const GPtrArray *years, analysis_results *results)
         add_text(texts, "answer", summary);
         add_texts(texts, "detail", capacity_remarks(years, i, results));
     }
-    add_texts(texts, "warning", capacity_requirement_remarks(years));
+    add_texts(texts, "warning", capacity_general_remarks(years));
     if (headroom)
         add_text(texts, "headroom", headroom);
     add_texts(texts, "assumption", capacity_assumptions(years, results));

@@ -114,7 +114,7 @@ capacity_range *capacity_current_range(capacity_policy *p)
 
 bool capacity_is_firm(const capacity_verdict *v, const capacity_try *t)
 {
-    return v->is_significant && !(v->holds && t->caveat) && !t->is_unsettled;
+    return v->is_significant && !(v->holds && t->caveat) && !t->is_unsettled && !t->unreliable;
 }
 
 capacity_try *capacity_try_new(const capacity_question *q, guint index,

@@ -56,6 +56,7 @@ typedef struct capacity_try {
     GArray *overrides;          /* sim_override: what turns the scenario into this configuration */
     capacity_network *network;  /* with the failed agents out of service */
     bool is_scaled;             /* `load` or `rate` differs from that of the scenario */
+    guint rough_runs;           /* with which the rough search has accepted this try, or 0 */
     capacity_recovery *recovery;        /* NULL unless the failure is a crash */
 
     /* The remaining members describe its runs. */

@@ -190,7 +190,7 @@ void sim_planner_json(const capacity_study *s, analysis_results *results, GStrin
 {
     const capacity_answer *first = s->years->pdata[0];
     g_autoptr(GPtrArray) summaries = g_ptr_array_new_with_free_func(g_free);
-    g_autoptr(GPtrArray) warnings = capacity_requirement_remarks(s->years);
+    g_autoptr(GPtrArray) warnings = capacity_general_remarks(s->years);
     g_autoptr(GPtrArray) assumptions = capacity_assumptions(s->years, results);
     g_autofree char *headroom = capacity_headroom_text(s->years);
     for (guint i = 0; i < first->policies->len; i++)

@@ -31,7 +31,7 @@ static void put_answers(const GPtrArray *years, analysis_results *results, GStri
         sim_cli_add_words(out, 0, 0, summary);
         put_wrapped_lines(2, capacity_remarks(years, i, results), out);
     }
-    put_wrapped_lines(0, capacity_requirement_remarks(years), out);
+    put_wrapped_lines(0, capacity_general_remarks(years), out);
 }
 
 /* ---- tables --------------------------------------------------------------------------------- */
