@@ -100,8 +100,10 @@ static void put_page_agent(const analysis_agent_samples *a, GString *out)
     g_string_append_printf(out, "{\"id\":%" G_GINT64_FORMAT ",\"name\":", a->id);
     analysis_json_string(out, a->name);
     g_string_append_printf(out, ",\"capacity\":%.0f", a->server.capacity_bps);
+    if (analysis_agent_is_down(a))
+        g_string_append(out, ",\"down\":true");
     ANALYSIS_EACH_IN(const analysis_absence, away, a->absences)
-        if (!away->failed)
+        if (!away->failed && isfinite(away->to_s))
             g_string_append_printf(out, ",\"joins\":%.0f", 1000 * away->to_s);
     static const char *const names[] = {"t", "rate", "load", "queue", "nodes", "dropped"};
     for (size_t column = 0; column < G_N_ELEMENTS(names); column++) {

@@ -184,6 +184,8 @@ class Run {
 
     /* Why an agent is out of service, or null. */
     absenceAt(agent, t) {
+        if (agent.down)
+            return 'down';
         return t < (agent.joins ?? 0) ? 'not joined' : this.failureAt(agent, t) >= 0 ? 'failed' : null;
     }
 
