@@ -21,10 +21,6 @@ void sim_text_table_add_title(sim_text_table *table, char *text);
 /* If the columns do not fit 80 characters, print several blocks, each with the left columns. */
 void sim_text_table_print(const sim_text_table *table, GString *out);
 
-/* Summary of a metric's values in these runs (int64_t). */
-analysis_sample sim_point_sample(analysis_results *results, const GArray *run_ids,
-                                 const char *metric);
-
 /* Append the number of runs and the mean of each metric (NULL at the end), or their headings. */
 void sim_point_headings(sim_text_table *table, const char *const *metrics);
 void sim_point_cells(sim_text_table *table, analysis_results *results, const GArray *run_ids,

@@ -17,7 +17,7 @@ typedef struct live_network {
     bool in_use;                /* applications exchange packets through the tunnel */
     int access;                 /* index of the access interface; 0: there is none */
     bool at_home;
-    bool withdrawn;             /* the home prefix is, so new connections should avoid it */
+    bool withdrawn;             /* the home prefix is withdrawn, so new connections avoid it */
     bool resting;               /* send no probes on the link, which is metered and idle */
     mip6_addr peer;             /* that agent or router; unspecified: there is none */
 } live_network;
