@@ -63,7 +63,6 @@ typedef enum header_method { BY_TITLES, BY_NUMBERS, BY_VALUES, HEADER_METHODS } 
 typedef struct header_search {
     sim_delimited *text;
     GArray *named;
-    GRegex *patterns[SIM_ROLES];
 } header_search;
 
 const char *sim_role_name(sim_role role)
@@ -109,29 +108,47 @@ static sim_dimension dimension_of_role(sim_role role)
     return sim_role_counts_bytes(role) ? SIM_DIMENSION_VOLUME : SIM_DIMENSION_TIME;
 }
 
-static bool title_matches(const GRegex *pattern, const char *title)
+/* Returns the letters and digits of a title, in lower case. g_free. */
+static char *letters_of_title(const char *title)
 {
-    g_autoptr(GString) plain = g_string_new(NULL);
+    GString *plain = g_string_new(NULL);
     for (; *title; title++)
         if (g_ascii_isalnum(*title) || (guchar)*title > 127)
             g_string_append_c(plain, g_ascii_tolower(*title));
-    return g_regex_match(pattern, plain->str, 0, NULL);
+    return g_string_free(plain, FALSE);
 }
 
-static sim_role role_of_title(const header_search *search, const char *title)
+/* The patterns are compiled once, and kept until the program ends. */
+static bool suggests_role(const char *letters, sim_role role)
 {
+    static GRegex *compiled[SIM_ROLES];
+    if (!compiled[role]) {
+        g_autofree char *whole = g_strdup_printf("^(%s)$", roles[role].pattern);
+        compiled[role] = g_regex_new(whole, G_REGEX_RAW, 0, NULL);
+    }
+    return g_regex_match(compiled[role], letters, 0, NULL);
+}
+
+static sim_role role_of_title(const char *title)
+{
+    enum { LONGEST = 80 };
+    g_autofree char *letters = letters_of_title(title);
+    /* Each row may be tried as the header, so numbers, dates and prose are dismissed quickly. */
+    if (!g_ascii_isalpha(*letters) || strlen(letters) > LONGEST)
+        return SIM_ROLE_NONE;
     const sim_title_unit volume = sim_title_find_unit(title, SIM_DIMENSION_VOLUME);
     const sim_title_unit time = sim_title_find_unit(title, SIM_DIMENSION_TIME);
     for (sim_role role = SIM_ROLE_START; role < SIM_ROLES; role++) {
-        if (!search->patterns[role])
+        if (!roles[role].pattern)
             continue;
         g_autofree char *rest = sim_title_without_unit(
             title, sim_role_counts_bytes(role) ? volume : time);
         /* A remark on a time, as in "Start (CET)", does not change its meaning. */
         if (role == SIM_ROLE_START || role == SIM_ROLE_END || role == SIM_ROLE_TIME)
             rest[strcspn(rest, "([")] = '\0';
-        if (title_matches(search->patterns[role], title) ||
-            title_matches(search->patterns[role], rest))
+        g_autofree char *fewer = letters_of_title(rest);
+        if (suggests_role(letters, role) ||
+            (strcmp(fewer, letters) != 0 && suggests_role(fewer, role)))
             return role;
     }
     return SIM_ROLE_NONE;
@@ -139,6 +156,8 @@ static sim_role role_of_title(const header_search *search, const char *title)
 
 static double unit_of_column(const sim_column *column)
 {
+    if (column->role == SIM_ROLE_NONE)
+        return 0;
     const sim_dimension dimension = dimension_of_role(column->role);
     double unit = sim_title_find_unit(column->title, dimension).size;
     /* RFC 2866, OpenVPN and ocserv define these in seconds and bytes. */
@@ -231,7 +250,7 @@ static sim_columns *columns_of_row(const header_search *search, const sim_row *r
     for (guint i = 0; i < row->n; i++) {
         sim_column column = {.title = has_titles ? g_utf8_make_valid(row->cells[i], -1)
                                                  : g_strdup_printf("column %u", i + 1)};
-        column.role = role_of_title(search, column.title);
+        column.role = has_titles ? role_of_title(column.title) : SIM_ROLE_NONE;
         g_array_append_val(columns->all, column);
     }
     mark_date_column(columns, SIM_ROLE_START, SIM_ROLE_DATE);
@@ -380,15 +399,6 @@ static sim_columns *try_separators(const header_search *search, GError **error)
 
 sim_columns *sim_columns_find(sim_delimited *text, GArray *named, GError **error)
 {
-    header_search search = {.text = text, .named = named};
-    for (sim_role role = SIM_ROLE_START; role < SIM_ROLES; role++) {
-        if (!roles[role].pattern)
-            continue;
-        g_autofree char *whole = g_strdup_printf("^(%s)$", roles[role].pattern);
-        search.patterns[role] = g_regex_new(whole, G_REGEX_RAW, 0, NULL);
-    }
-    sim_columns *columns = try_separators(&search, error);
-    for (sim_role role = SIM_ROLE_START; role < SIM_ROLES; role++)
-        g_clear_pointer(&search.patterns[role], g_regex_unref);
-    return columns;
+    const header_search search = {.text = text, .named = named};
+    return try_separators(&search, error);
 }

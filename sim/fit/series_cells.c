@@ -112,70 +112,84 @@ static bool resembles_traffic_unit(const char *unit)
                                 unit, G_REGEX_CASELESS | G_REGEX_RAW, 0);
 }
 
-/* Returns the size of a cell's own unit, or 0. The user can settle an ambiguous one, such as mb/s,
- * by stating it in an unambiguous case. */
-static double size_of_cell_unit(const sim_notation *notation, const char *unit,
-                                sim_dimension *dimension)
+/* The unit in which one cell is read. */
+typedef struct cell_unit {
+    sim_unit_origin origin;
+    sim_dimension dimension;
+    double size;
+} cell_unit;
+
+/* Returns a cell's own unit, whose size is 0 if it is unknown. The user can settle an ambiguous
+ * one, such as mb/s, by stating it in an unambiguous case. */
+static cell_unit own_unit_of_cell(const sim_notation *notation, const char *text)
 {
-    for (*dimension = SIM_DIMENSION_VOLUME; *dimension <= SIM_DIMENSION_RATE; (*dimension)++) {
-        const sim_stated_unit *stated = &notation->units[*dimension];
-        const double size = sim_measured_unit_size(unit, *dimension);
-        if (size > 0 || (stated->size > 0 && g_ascii_strcasecmp(stated->text, unit) == 0))
-            return size > 0 ? size : stated->size;
+    for (sim_dimension d = SIM_DIMENSION_VOLUME; *text && d <= SIM_DIMENSION_RATE; d++) {
+        const sim_stated_unit *stated = &notation->units[d];
+        const double size = sim_measured_unit_size(text, d);
+        if (size > 0 || (stated->size > 0 && g_ascii_strcasecmp(stated->text, text) == 0))
+            return (cell_unit){SIM_UNIT_FROM_FILE, d, size > 0 ? size : stated->size};
     }
-    return 0;
+    return (cell_unit){0};
 }
 
-static void note_cell_unit(sim_throughput *series, const char *unit, bool is_first)
+/* Without any unit, the numbers are kept as they are, so that they can still be checked. */
+static cell_unit unit_of_plain_number(const sim_throughput *series)
+{
+    return series->plain_origin == SIM_UNIT_FROM_NOWHERE
+        ? (cell_unit){SIM_UNIT_FROM_NOWHERE, SIM_DIMENSION_RATE, 1}
+        : (cell_unit){series->plain_origin, series->plain_dimension, series->plain_size};
+}
+
+/* A unit in a cell also settles the doubts about that of the title. */
+static void note_cell_unit(sim_throughput *series, const char *text)
 {
     static const char various[] = "in cells";
-    if (is_first)
-        series->unit_text = sim_fit_title_text(unit, 16);
-    else if (series->unit_text != various && strcmp(series->unit_text, unit) != 0)
+    if (!series->has_values)
+        series->unit_text = sim_fit_title_text(text, 16);
+    else if (series->unit_text != various && strcmp(series->unit_text, text) != 0)
         series->unit_text = various;
+    series->doubts &= ~(1u << SIM_DOUBT_PER_SAMPLE | 1u << SIM_DOUBT_UNIT_IN_NAME |
+                        1u << SIM_DOUBT_STATED_RATE_UNUSED);
+}
+
+/* The first value sets the dimension of a series, and all later ones must agree with it. */
+static sim_cell_state convert_cell_value(sim_throughput *series, cell_unit unit, double *value)
+{
+    if (!series->has_values) {
+        series->has_values = true;
+        series->dimension = unit.dimension;
+        series->origin = unit.origin;
+        consult_series_title(series, unit.origin, unit.dimension);
+    }
+    if (unit.dimension != series->dimension ||
+        (unit.origin == SIM_UNIT_FROM_NOWHERE) != (series->origin == SIM_UNIT_FROM_NOWHERE))
+        return SIM_CELL_NO_UNIT;
+    *value *= unit.size;
+    const double most = unit.dimension == SIM_DIMENSION_RATE ? 1e15 : 1e20;
+    return fabs(*value) < most ? SIM_CELL_VALUE : SIM_CELL_BAD;
 }
 
 sim_cell_state sim_series_read_cell(sim_throughput *series, sim_notation *notation,
                                     const char *cell, const char *row_unit, double *value)
 {
-    const char *unit;
-    const sim_cell_state state = sim_cell_number(notation, cell, value, &unit);
+    const char *in_cell;
+    const sim_cell_state state = sim_cell_number(notation, cell, value, &in_cell);
     /* Zero needs no unit, and does not show that of its series. */
-    if (state != SIM_CELL_VALUE || (*value == 0 && !*unit))
+    if (state != SIM_CELL_VALUE || (*value == 0 && !*in_cell))
         return state;
-    const bool is_first = !series->has_values;
-    sim_dimension dimension;
-    double size = *unit || *row_unit
-        ? size_of_cell_unit(notation, *unit ? unit : row_unit, &dimension) : 0;
-    if (size == 0 && *unit && resembles_traffic_unit(unit))
-        return SIM_CELL_ODD_UNIT;
-    if (size == 0 && (*unit || (*row_unit && !resembles_traffic_unit(row_unit)))) {
-        if (is_first)
-            skip_series(series, "ignored: not traffic");
-        return is_first ? SIM_CELL_VALUE : SIM_CELL_BAD;
+    const char *text = *in_cell ? in_cell : row_unit;
+    const cell_unit own = own_unit_of_cell(notation, text);
+    if (own.size > 0) {
+        note_cell_unit(series, text);
+        return convert_cell_value(series, own, value);
     }
-    sim_unit_origin origin = SIM_UNIT_FROM_FILE;
-    if (size > 0) {
-        note_cell_unit(series, *unit ? unit : row_unit, is_first);
-        series->doubts &= ~(1u << SIM_DOUBT_PER_SAMPLE | 1u << SIM_DOUBT_UNIT_IN_NAME |
-                            1u << SIM_DOUBT_STATED_RATE_UNUSED);
-    } else {
-        origin = series->plain_origin;
-        size = origin == SIM_UNIT_FROM_NOWHERE ? 1 : series->plain_size;
-        dimension = origin == SIM_UNIT_FROM_NOWHERE ? SIM_DIMENSION_RATE : series->plain_dimension;
-    }
-    if (is_first) {
-        series->has_values = true;
-        series->dimension = dimension;
-        series->origin = origin;
-        consult_series_title(series, origin, dimension);
-    }
-    *value *= size;
-    const bool is_known = origin != SIM_UNIT_FROM_NOWHERE;
-    if (dimension != series->dimension || is_known != (series->origin != SIM_UNIT_FROM_NOWHERE))
-        return SIM_CELL_NO_UNIT;
-    return fabs(*value) < (dimension == SIM_DIMENSION_RATE ? 1e15 : 1e20) ? SIM_CELL_VALUE
-                                                                          : SIM_CELL_BAD;
+    if (sim_cell_is_empty(text) || resembles_traffic_unit(text))
+        return *in_cell ? SIM_CELL_ODD_UNIT
+                        : convert_cell_value(series, unit_of_plain_number(series), value);
+    if (series->has_values)
+        return SIM_CELL_BAD;
+    skip_series(series, "ignored: not traffic");
+    return SIM_CELL_VALUE;
 }
 
 const char *sim_series_unit_advice(double step_s)

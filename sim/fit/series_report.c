@@ -84,7 +84,7 @@ static const struct {
         "the times are irregular, so the volumes were added, and the time between rows counts as "
         "idle", "If each row is a session, name its start, duration and bytes with --column", NULL},
     [SIM_DOUBT_PATCHY] = {
-        "these series have many gaps, which were filled with their means",
+        "many gaps were filled with the mean of the samples around them",
         "If the names are only remarks on a single series, the demand is several times too high: "
         "leave their column out with --column ignore=TITLE", NULL},
     [SIM_DOUBT_COPIED_ROWS] = {
@@ -175,7 +175,7 @@ static void warn_of_doubt(const sim_throughputs *all, sim_doubt doubt, double bp
     }
     /* Gaps multiply the demand only if several series fill each other's gaps. */
     if (series->len == 0 ||
-        (doubt == SIM_DOUBT_PATCHY && (series->len == 1 || all->kind == SIM_SERIES_SESSIONS)))
+        (doubt == SIM_DOUBT_PATCHY && (all->counted->len == 1 || all->kind == SIM_SERIES_SESSIONS)))
         return;
     const char *role = doubt_texts[doubt].role;
     sim_fit_warn(texts, "%s%s: %s. %s%s", sim_series_names(all, series),

@@ -58,6 +58,16 @@ static sim_skip ask_for_unit(const session_reader *r, int i, GError **error)
     return SIM_SKIP_NUMBER;
 }
 
+static sim_skip store_session_times(session_reader *r, double start_s, double duration_s)
+{
+    if (duration_s < 0 || duration_s > longest_session_s || start_s < 0)
+        return SIM_SKIP_IMPOSSIBLE;
+    r->session.start_s = (uint32_t)start_s;
+    r->session.duration_s = (float)duration_s;
+    return duration_s >= 1e-3 ? SIM_SKIP_NOT : r->is_open ? SIM_SKIP_NO_UPDATE
+                                                          : SIM_SKIP_NO_DURATION;
+}
+
 /* A status file lists the sessions that are open at the time above its header. Its other rows
  * belong to further tables, or begin the next snapshot with another time. */
 static sim_skip parse_snapshot_times(session_reader *r)
@@ -71,9 +81,7 @@ static sim_skip parse_snapshot_times(session_reader *r)
         return SIM_SKIP_OTHER_TABLE;
     }
     r->is_open = true;
-    r->session.start_s = (uint32_t)start_s;
-    r->session.duration_s = (float)(r->snapshot_s - start_s);
-    return r->snapshot_s > start_s ? SIM_SKIP_NOT : SIM_SKIP_NO_DURATION;
+    return store_session_times(r, start_s, r->snapshot_s - start_s);
 }
 
 /* If start and end share a column for their date, an earlier end is on the next day. */
@@ -82,6 +90,12 @@ static double seconds_to_end(const sim_columns *columns, double start_s, double 
     const bool is_next_day = end_s < start_s && sim_columns_have(columns, SIM_ROLE_DATE) &&
                              !sim_columns_have(columns, SIM_ROLE_END_DATE);
     return end_s - start_s + (is_next_day ? 86400 : 0);
+}
+
+/* cell: a value, so it is not empty. */
+static void note_units_in_cell(sim_column *column, const char *cell)
+{
+    column->has_cell_units = strchr(cell, ':') || g_ascii_isalpha(cell[strlen(cell) - 1]);
 }
 
 /* The duration is preferred to the end, which a change of the clock can falsify. */
@@ -103,8 +117,8 @@ static sim_skip parse_session_times(session_reader *r, GError **error)
     sim_cell_state duration = column < 0 ? SIM_CELL_EMPTY
         : sim_cell_duration(&source->notation, cell, sim_column_at(source->columns, column)->unit,
                             &duration_s);
-    if (duration == SIM_CELL_VALUE && (strchr(cell, ':') || g_ascii_isalpha(strchr(cell, 0)[-1])))
-        sim_column_at(source->columns, column)->has_cell_units = true;
+    if (duration == SIM_CELL_VALUE)
+        note_units_in_cell(sim_column_at(source->columns, column), cell);
     if (duration != SIM_CELL_VALUE && start == SIM_CELL_VALUE && end == SIM_CELL_VALUE) {
         duration_s = seconds_to_end(source->columns, start_s, end_s);
     } else if (duration == SIM_CELL_NO_UNIT) {
@@ -114,13 +128,8 @@ static sim_skip parse_session_times(session_reader *r, GError **error)
     } else if (duration == SIM_CELL_EMPTY && end != SIM_CELL_VALUE && end != SIM_CELL_EMPTY) {
         return SIM_SKIP_TIME;
     }
-    start_s = start == SIM_CELL_VALUE ? start_s : end_s - duration_s;
-    if (duration_s < 0 || duration_s > longest_session_s || start_s < 0)
-        return SIM_SKIP_IMPOSSIBLE;
-    r->session.start_s = (uint32_t)start_s;
-    r->session.duration_s = (float)duration_s;
-    return duration_s >= 1e-3 ? SIM_SKIP_NOT : r->is_open ? SIM_SKIP_NO_UPDATE
-                                                          : SIM_SKIP_NO_DURATION;
+    return store_session_times(r, start == SIM_CELL_VALUE ? start_s : end_s - duration_s,
+                               duration_s);
 }
 
 /* RFC 2869 section 5.1. FreeRADIUS adds the gigawords to the octets itself, and a count of 2^32 or
@@ -159,7 +168,7 @@ static sim_skip parse_session_bytes(session_reader *r, GError **error)
         bytes += gigaword_bytes(r, column->role, bytes);
         if (bytes < 0)
             return SIM_SKIP_IMPOSSIBLE;
-        column->has_cell_units = g_ascii_isalpha(strchr(cell, 0)[-1]);
+        note_units_in_cell(column, cell);
         r->bytes[i] = bytes;
         sum += bytes;
         any = true;

@@ -319,7 +319,7 @@ Test(fit, parallel_flows_are_no_snapshots)
     for (int i = 0; i < 24 * 40; i++) {
         const int start = FIT_MIDNIGHT + 3600 * (i / 40);
         g_string_append_printf(snapshots, "u%d,%d,1800,22500000,202500000\n", i, start);
-        g_string_append_printf(flows, "u%d,%d,%d,0,%d\n", i, start, 100 + i * 37 % 700,
+        g_string_append_printf(flows, "u%d,%d,%d,0,%d\n", i, start, 300 + i * 37 % 500,
                                i % 2 ? 900000000 : 0);
     }
     gives(snapshots->str, plain, 40, NULL);
