@@ -3,6 +3,7 @@
 
 #include "models/weaknesses.h"
 
+#include "models/config/config_nodes.h"
 #include "models/config/config_sites.h"
 #include "models/config/start.h"
 #include "models/config/support.h"
@@ -70,6 +71,22 @@ static bool has_packet_limit_with_byte_buffer(const model_places *places)
     return any;
 }
 
+/* Packets for a node without an agent wait for seconds while the router resolves its address. How
+ * many are delivered in the end depends on the node's packet rate, which a bundle multiplies. */
+static bool has_slow_sessions_without_agent(const model_weaknesses *counts,
+                                            const model_places *places, double share)
+{
+    const model_settings *s = places->run->settings;
+    const model_flow_totals *totals = &places->net->measured;
+    const double seconds = (double)(sim_now(places->net->engine) - places->net->warm_up_ns) / 1e9;
+    const uint64_t dropped = counts->dropped_at_agents + counts->dropped_at_links;
+    bool can_lack_agent = s->n_failures > 0;
+    for (uint32_t i = 0; i < s->n_agents; i++)
+        can_lack_agent |= s->agents[i].own.max_bindings > 0;
+    return can_lack_agent && (double)totals->sent < seconds * model_nodes_present(s->config) &&
+           exceeds_share_of_traffic(totals->lost - MIN(totals->lost, dropped), places, share);
+}
+
 static void note_fluid_weaknesses(const model_weaknesses *counts, const model_places *places,
                                   void (*line)(void *user, const char *text), void *user)
 {
@@ -102,6 +119,11 @@ void model_weaknesses_notes(const model_weaknesses *counts, const model_places *
                    "smaller bursts of signalling than all sessions. Set "
                    "home-agents.signalling-priority = on, or mobile-nodes.scale = 1. "
                    "--check-fluid tests only fluid mode");
+    if (model_is_approximated(s, MODEL_SAMPLE) &&
+        has_slow_sessions_without_agent(counts, places, SOME_LOSS))
+        line(user, MODEL_UNRELIABLE "sessions that send less than a packet per second were without "
+                   "an agent, and a sample underestimates their delay. Loss and load are not "
+                   "affected; for delay, set mobile-nodes.scale = 1");
     if (!model_start_is_steady(s))
         return;
     if (drops_signalling(counts, SOME_REGISTRATIONS))

@@ -33,10 +33,10 @@ step_reference() {
     return $failed
 }
 
-# The features of operators, with few replications; `make approximations` runs all cells.
+# The main features of operators, with few replications; `make approximations` runs all cells.
 step_approximations() {
     as_checked all
-    tests/validation/approximations.py "$program" --operators --most 12
+    tests/validation/approximations.py "$program" --quick --most 12
 }
 
 step_regress() { as_checked regress; }

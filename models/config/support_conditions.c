@@ -40,13 +40,18 @@ static bool is_tiny_link_buffer(const model_link_config *link, int64_t packet_by
            is_tiny_buffer(link->limit_packets, link->limit_bytes, packet_bytes);
 }
 
-bool model_has_tiny_buffer(const model_settings *s)
+static int64_t largest_packet_bytes(const model_settings *s)
 {
     const sim_section *traffic;
     int64_t bytes = 0;
     for (size_t i = 0; (traffic = model_settings_traffic(s, i)); i++)
         bytes = MAX(bytes, ((const model_traffic_settings *)traffic->base)->packet_bytes);
-    bytes = MIN(bytes, s->home_link->mtu);
+    return MIN(bytes, s->home_link->mtu);
+}
+
+bool model_has_tiny_buffer(const model_settings *s)
+{
+    const int64_t bytes = largest_packet_bytes(s);
     const model_link_config port = {.rate_bps = s->home_link->rate_bps,
                                     .limit_packets = s->home_link->limit_packets,
                                     .limit_bytes = s->home_link->limit_bytes};
@@ -57,6 +62,16 @@ bool model_has_tiny_buffer(const model_settings *s)
     for (uint32_t i = 0; i < s->n_agents; i++)
         any |= is_tiny_buffer(s->agents[i].own.queue_packets, s->agents[i].own.queue_bytes, bytes);
     return any;
+}
+
+/* The router releases the packets that have waited for an address all at once. */
+bool model_has_small_home_link_buffer(const model_settings *s)
+{
+    const model_home_link_settings *link = s->home_link;
+    const int64_t burst = link->neighbour.queue_packets;
+    return link->rate_bps > 0 &&
+           ((link->limit_packets > 0 && link->limit_packets < burst) ||
+            (link->limit_bytes > 0 && link->limit_bytes < burst * largest_packet_bytes(s)));
 }
 
 /* Does the agent's full buffer take more than a second to drain? */

@@ -7,6 +7,7 @@
 
 /* Agents and links. */
 bool model_has_tiny_buffer(const model_settings *s);
+bool model_has_small_home_link_buffer(const model_settings *s);
 bool model_has_critical_deep_queue(const model_settings *s);
 bool model_has_too_many_peers(const model_settings *s);
 bool model_has_heavy_signalling(const model_settings *s);

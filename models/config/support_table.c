@@ -98,6 +98,9 @@ static const model_feature features[] = {
     ROW("limited links before the agents", YES, YES, YES,
         .keys = "[home-link] rate queue-limit queue-limit-bytes "
                 "[correspondents] rate queue-limit queue-limit-bytes"),
+    ROW("a home link whose buffer is smaller than its resolution-queue",
+        NO("it overstates the bursts of new nodes"), UNTESTED, UNTESTED,
+        .applies = model_has_small_home_link_buffer),
     ROW("lossy links before the agents", YES, UNTESTED, NO("it ignores loss on the path"),
         .keys = "[home-link] loss [correspondents] loss"),
     ROW("scripted loss", YES, REFUSED("it drops single packets"), UNTESTED,

@@ -57,6 +57,9 @@ BASES = {
                Side(10000, 30, 20, f"{STEADY}; mobile-nodes.scale=10")),
     "steady_start": (Side(400, 1000, 750, f"{BRIEF}; mobile-nodes.start-window=150 s"),
                      Side(400, 1000, 30, f"{BRIEF}; {STEADY}"))}
+# A sample warns if sessions that send less than a packet per second lose their agent. Cases in
+# which that may happen have fewer and faster sessions.
+FAST_SAMPLE = (Side(3000, 90, 20, STEADY), Side(3000, 90, 20, f"{STEADY}; mobile-nodes.scale=3"))
 
 SKEW = "traffic.rates=lognormal; traffic.rate-spread=1"
 PRIORITY = "home-agents.signalling-priority=on"
@@ -221,8 +224,10 @@ class Cases:
             "saturated backhaul": f"{FIXED}; {ROOM}; correspondents.site=b; "
                                   + keys("site a", f"rate={rate(0.4)}", limits[0]),
             "saturated cells": keys("access", f"rate={rate(0.17)}", *limits),
-            "links before the agents": joined(keys("home-link", f"rate={rate(1.2)}", *limits),
-                                              keys("correspondents", f"rate={rate(1)}", *limits)),
+            "links before the agents": joined(
+                keys("home-link", f"rate={rate(1.2)}", "queue-limit=150 packets",
+                     "queue-limit-bytes=300 kB"),
+                keys("correspondents", f"rate={rate(1)}", *limits)),
             "delays": "home-link.delay=1 ms; correspondents.delay=20 ms; "
                       + keys("access", "delay=10 ms", "core-delay=1 ms"),
             "lost load reports": keys("loss r", "message=router-advertisement", "from=ha1",
@@ -315,3 +320,10 @@ class Cases:
                 f"home-agent ha0.capacity={self.rate(0.4)}; policy=assign:least-load; "
                 f"{s.options}; {self.all()[case]}")
         return [option for option in text.split("; ") if option]
+
+
+def sides_of(mode: str, case: str) -> tuple[Side, Side]:
+    """The exact and the approximate side of a case."""
+    options = Cases(BASES[mode][0]).all()[case]
+    may_lose_agent = "fail" in options or "home-agents.max-bindings" in options
+    return FAST_SAMPLE if mode == "sample" and may_lose_agent else BASES[mode]

@@ -28,7 +28,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
 
-from approximation_cases import BASES, FILES, Cases, Side
+from approximation_cases import BASES, FILES, Cases, Side, sides_of
 
 # Absolute and relative tolerance; the larger one counts. Peak load is tested as two factors, since
 # the number of sessions, and so the mean load, cannot be paired between different warm-ups.
@@ -41,6 +41,8 @@ UNRELIABLE = "the results are unreliable: "
 SUBJECT = {"fluid": "fluid mode", "sample": "sample", "steady_start": "steady-start"}
 # The keys of this row cannot affect an approximation, so they need no case.
 NEUTRAL = "settings that leave the model unchanged"
+QUICK = ("unequal agents", "site traffic", "session limit", "schedule", "site failure", "fair",
+         "assign:better-of-two")
 
 Metrics = dict[str, float]
 
@@ -77,7 +79,7 @@ class Program:
 
     def declared(self, cell: Cell) -> str:
         """Return `supported`, `unsupported` or `refused`, as the table says of the cell."""
-        done = self.on_case("check", BASES[cell.mode][1], cell.case)
+        done = self.on_case("check", sides_of(*cell)[1], cell.case)
         if re.search("cannot represent|scale: leaves fewer", done.stderr):
             return "refused"
         if done.returncode:
@@ -143,8 +145,8 @@ def compare(program: Program, cell: Cell, seed: int, most: int) -> tuple[str, st
     has_warned = False
     for stage, (n, t) in enumerate(STAGES.items()):
         more = n - len(exact)
-        exact += program.run(BASES[cell.mode][0], cell.case, 10 * seed + stage, more)[0]
-        runs, notes = program.run(BASES[cell.mode][1], cell.case, 10 * seed + stage, more)
+        exact += program.run(sides_of(*cell)[0], cell.case, 10 * seed + stage, more)[0]
+        runs, notes = program.run(sides_of(*cell)[1], cell.case, 10 * seed + stage, more)
         approximate += runs
         has_warned |= any(note.startswith(UNRELIABLE) and SUBJECT[cell.mode] in note
                           for note in notes)
@@ -187,7 +189,7 @@ def terms_in_cases(program: Program, mode: str) -> set[str]:
     for case in Cases(BASES[mode][1]).all():
         if program.declared(Cell(mode, case)) != "supported":
             continue
-        for option in (o for side in BASES[mode] for o in Cases(side).options(case)):
+        for option in (o for side in sides_of(mode, case) for o in Cases(side).options(case)):
             path, _, value = option.partition("=")
             header, _, key = path.rpartition(".") if "." in path else (path, "", "name")
             terms |= terms_of(header.split()[0], key, value)
@@ -213,7 +215,7 @@ def main() -> int:
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program", type=Path)
     parser.add_argument("--only", default="", help="a regular expression for APPROXIMATION/CASE")
-    parser.add_argument("--operators", action="store_true", help="only the features of operators")
+    parser.add_argument("--quick", action="store_true", help="only the main features of operators")
     parser.add_argument("--most", type=int, default=108, choices=STAGES,
                         help="replications for the features of operators; others get at most 12")
     parser.add_argument("--seed", type=int, default=1)
@@ -221,7 +223,7 @@ def main() -> int:
     args = parser.parse_args()
     cells = [Cell(mode, case) for mode, sides in BASES.items() for case in Cases(sides[0]).all()]
     cells = [cell for cell in cells if re.search(args.only, "/".join(cell))
-             and (cell.is_of_operators() or not args.operators)]
+             and (cell.case in QUICK or not args.quick)]
     counts: dict[str, Counter[str]] = {mode: Counter() for mode in BASES}
     with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(args.jobs) as pool:
         program = Program(args.program, Path(folder))
