@@ -28,6 +28,10 @@ int sim_page_write(const char *path, const char *html, bool quiet)
                             g_strerror(errno));
     if (!analysis_output_write(path, html, &error))
         return sim_cli_failure(NULL, error);
+    if (g_regex_match_simple("\\.(pdf|png|svg|gif|mp4|md|tex|docx|csv|json)$", path,
+                             G_REGEX_CASELESS | G_REGEX_RAW, 0))
+        sim_cli_say("warning", 0, "%s is an HTML page, despite its name: give it the ending .html. "
+                    "A browser can print it as PDF", path);
     g_autofree char *line = g_strdup_printf("%s\n", path);
     return quiet ? SIM_EXIT_DONE : sim_cli_print(line);
 }

@@ -27,6 +27,8 @@ static const struct {
      "list the values in the scenario's [sweep], or write --set 'sweep.SECTION.KEY=A, B'"},
     {"--(dry-run|validate|check)", NULL, "`mip6sim check` tests a scenario without running it"},
     {"--(baseline|base|reference|against)", "compare", "the first of --policies is the baseline"},
+    {"--(update|accept|bless|approve|rebaseline|save)(-baselines?)?", "regress",
+     "`mip6sim bless --reason TEXT` updates the baselines"},
     {"--list", "plot", "the help lists the figures"},
     {"--(table|tables)", "export", "--csv DIR writes one file for each table"},
     {"--(json|format)", "export",
@@ -147,6 +149,26 @@ static char *refuse_bare_key(const sim_word *word)
                                     option, word->value, as_key) : NULL;
 }
 
+/* As in `--policy fair:haha`: a colon introduces a profile, and a plus sign a redundancy system. */
+static char *refuse_system_as_profile(const sim_word *word)
+{
+    if (!g_str_has_prefix(word->option->long_name, "polic"))
+        return NULL;
+    g_autoptr(GRegex) regex = g_regex_new("(^|,)([\\w-]+(:\\w+)?):(haha|active-standby)(?=$|[,:])",
+                                          G_REGEX_RAW, 0, NULL);
+    g_autofree char *repaired = g_regex_replace(regex, word->value, -1, 0, "\\1\\2+\\4", 0, NULL);
+    if (!repaired || strcmp(repaired, word->value) == 0)
+        return NULL;
+    return g_strdup_printf("a redundancy system follows a plus sign: write --%s %s",
+                           word->option->long_name, sim_cli_quote(repaired));
+}
+
+static char *refuse_value(const sim_word *word)
+{
+    char *error = refuse_bare_key(word);
+    return error ? error : refuse_system_as_profile(word);
+}
+
 char *sim_hint_options(const sim_command_line *line)
 {
     char *error = NULL;
@@ -157,7 +179,7 @@ char *sim_hint_options(const sim_command_line *line)
         if (!word->option)
             error = refuse_option(line, i);
         else if (word->value)
-            error = refuse_bare_key(word);
+            error = refuse_value(word);
         else if (word->option->arg != G_OPTION_ARG_NONE)
             error = g_strdup_printf("Missing argument for %s: write %s %s", word->text, word->text,
                                     word->option->arg_description ? word->option->arg_description

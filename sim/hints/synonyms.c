@@ -119,6 +119,7 @@ const sim_synonym sim_synonyms[] = {
     {"reassignment reassignments migration migrations", "moves"},
     {"overhead signaling", "signalling"},
     {"downtime", "outage"},
+    {"jitter pdv ipdv", "delay_p99"},
     {"cdf ccdf ecdf histogram", "delay"},
     {"heatmap", "loads"},
 

@@ -21,7 +21,8 @@ static void add_unknown_name(const char *name, const GPtrArray *all, GPtrArray *
         g_ptr_array_add(names, g_strndup(file, strlen(file) - strlen(".ini")));
     }
     g_ptr_array_add(errors, g_error_new(SIM_CONFIG_ERROR, SIM_ERROR_BAD, "the quick suite has no "
-                                        "scenario `%s`%s", name, sim_nearest_hint(name, names)));
+                                        "scenario `%s`%s (for other scenarios, omit --quick)",
+                                        name, sim_name_hint(name, names)));
 }
 
 GPtrArray *sim_suite_files(char **names, GPtrArray *errors)

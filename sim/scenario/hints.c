@@ -150,6 +150,10 @@ const char *sim_hint_variant(const sim_group *group, const char *wanted, bool by
     g_autoptr(GPtrArray) heads = g_ptr_array_new(), profiles = g_ptr_array_new();
     g_autoptr(GPtrArray) rules = g_ptr_array_new(), names = g_ptr_array_new();
     const char *head = group->select2 ? variant_head(wanted) : wanted;
+    if (!by_option && strchr(wanted, ','))
+        return hint_text("`%s`; a key takes one value. To run several, %slist them in [sweep], as "
+                         "`%s.%s = A, B`", wanted, group->loads ? "give --policies A,B or " : "",
+                         group->name, group->select);
     for (size_t v = 0; v < group->n_variants; v++) {
         const sim_variant *variant = &group->variants[v];
         add_once(heads, variant_head(variant->name));
