@@ -18,6 +18,7 @@ static const struct {
      "`mip6sim chart` shows the messages of a run, and `mip6sim run --pcap DIR` captures packets"},
     {"--(PrintAttributes|PrintGlobals|PrintGroups?|PrintTypeIds|ns3::.*)", NULL,
      "`mip6sim list keys` shows what --set can change"},
+    {"--(csv|data|measurements|file|input)", "new", "--from FILE reads measurements"},
     {"-[cf]|--(config|scenario|ini|file|input)", NULL, "name the file without an option"},
     {"-u|--(gui|vis|visualize|anim|animate)", NULL, "`mip6sim watch` animates a run"},
     {"--(plot|graph)", NULL, "`mip6sim plot DB` draws the results"},
