@@ -222,7 +222,7 @@ static bool has_many_gaps(const sim_throughput *series)
     const guint n = series->pending->len;
     guint gaps = 0;
     for (guint i = 0; i + 1 < n; i++)
-        gaps += s[i + 1].time_s - s[i].time_s > 1.4 * series->step_s + 1;
+        gaps += fabs(s[i + 1].time_s - s[i].time_s - series->step_s) > 0.3 * series->step_s + 1;
     return n >= ENOUGH_SAMPLES && 6 * gaps > n;
 }
 

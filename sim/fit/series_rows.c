@@ -101,7 +101,7 @@ static void choose_series_columns(series_reader *r, const sim_row *first)
     for (int i = 0; i < (int)columns->all->len; i++) {
         sim_column *column = sim_column_at(columns, i);
         const char *cell = sim_row_text(first, i);
-        const bool is_text = is_text_cell(cell);
+        const bool is_text = is_text_cell(cell) && sim_title_traffic_unit(column->title).size == 0;
         if (column->role == SIM_ROLE_TIME || column->role == SIM_ROLE_DATE || !*column->title ||
             column->role == SIM_ROLE_UNIT || column->role == SIM_ROLE_IGNORED ||
             sim_cell_is_date_time(cell))

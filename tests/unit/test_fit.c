@@ -286,6 +286,12 @@ Test(fit, a_column_of_remarks_does_not_multiply_the_demand_silently)
     gives(text->str, (sim_fit_request){COLUMNS(ROLE(IGNORED, "state"))}, 100, NULL);
 }
 
+Test(fit, a_damaged_first_cell_does_not_turn_a_series_into_names)
+{
+    gives("time,a (Mbit/s),b (Mbit/s)\n1772496000,#REF!,1\n1772496060,2,1\n1772496120,2,1\n", plain,
+          3, "less than an hour");
+}
+
 /* ---- sessions ------------------------------------------------------------------------------- */
 
 /* Each hour of a day has 40 sessions of 1 Mbit/s. */
