@@ -20,6 +20,7 @@ typedef struct time_parts {
     bool has_clock, has_offset;
     bool may_be_range;          /* "08:00-09:00" is a range, and not a time with an offset. */
     double clock_s;
+    int colons;                 /* in the time of day: 2 if it has seconds */
     int32_t offset_s;
 } time_parts;
 
@@ -96,7 +97,8 @@ static bool take_date_or_clock(const char **at, time_parts *parts)
     int64_t n = take_time_number(at);
     if (**at == ':' && !parts->has_clock) {
         parts->has_clock = true;
-        return n <= 24 && take_clock(at, n, &parts->clock_s) > 0;
+        parts->colons = take_clock(at, n, &parts->clock_s);
+        return n <= 24 && parts->colons > 0;
     }
     if (parts->n_fields == 3)
         return false;
@@ -107,7 +109,7 @@ static bool take_date_or_clock(const char **at, time_parts *parts)
 }
 
 /* Does the second time of a range follow? Without blanks, a hyphen may also begin an offset from
- * UTC. It is a range then only if a time follows that is up to an hour later. */
+ * UTC. It is a range then only if a time of the same form follows that is up to an hour later. */
 static bool is_end_of_range(const char *at, const time_parts *parts)
 {
     if (!parts->has_clock)
@@ -121,7 +123,7 @@ static bool is_end_of_range(const char *at, const time_parts *parts)
     const int64_t hours = take_time_number(&at);
     if (hours > 1970 && (*at == '-' || *at == '/'))
         return true;
-    if (take_clock(&at, hours, &end_s) == 0)
+    if (take_clock(&at, hours, &end_s) != parts->colons)
         return false;
     const double length_s = fmod(end_s - parts->clock_s + DAY_S, DAY_S);
     return hours > 14 || (length_s > 0 && length_s <= 3600);
