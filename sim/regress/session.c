@@ -117,6 +117,31 @@ static int read_baselines(sim_regress_outcome *outcome)
     return code;
 }
 
+static bool baseline_has_any_case(const sim_regress_item *item)
+{
+    ANALYSIS_EACH(const sim_regress_case, c, item->cases)
+        if (analysis_baseline_find(item->old, c->label))
+            return true;
+    return false;
+}
+
+/* A shipped scenario may gain a policy in a new release. That must not fail the test of a user's
+ * scenario that includes it, so such a policy runs only once `bless` has given it a baseline. */
+static void leave_out_new_inherited_policies(sim_regress_item *item, GPtrArray *notes)
+{
+    if (!item->inherits_policies || !item->old || !baseline_has_any_case(item))
+        return;
+    for (guint i = item->cases->len; i-- > 0;) {
+        const sim_regress_case *c = g_ptr_array_index(item->cases, i);
+        if (analysis_baseline_find(item->old, c->label))
+            continue;
+        g_ptr_array_add(notes, g_strdup_printf(
+            "%s: an included file lists %s, which was left out because it has no baseline; "
+            "`mip6sim bless` adds it", item->name, c->label));
+        g_ptr_array_remove_index(item->cases, i);
+    }
+}
+
 /* ---- the first step ------------------------------------------------------------------------- */
 
 static GArray *step_parts_new(void)
@@ -213,9 +238,18 @@ int sim_regress_run(sim_regress_purpose purpose, const sim_regress_options *o,
         code = read_regress_set(outcome);
     if (code == SIM_EXIT_DONE)
         code = read_baselines(outcome);
+    if (code != SIM_EXIT_DONE)
+        return code;
+    g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func(g_free);
+    if (purpose == SIM_FOR_REGRESS && outcome->form != SIM_REGRESS_QUICK)
+        ANALYSIS_EACH(sim_regress_item, item, outcome->items)
+            leave_out_new_inherited_policies(item, notes);
+    code = make_first_runs(outcome);
     if (code == SIM_EXIT_DONE)
-        code = make_first_runs(outcome);
-    return code == SIM_EXIT_DONE ? compare_first_runs(outcome) : code;
+        code = compare_first_runs(outcome);
+    if (code == SIM_EXIT_DONE)
+        g_ptr_array_extend_and_steal(outcome->compared->notes, g_steal_pointer(&notes));
+    return code;
 }
 
 /* ---- the second step ------------------------------------------------------------------------ */

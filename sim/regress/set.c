@@ -8,6 +8,7 @@
 #include "sim/engine/engine.h"
 #include "sim/regress/suite.h"
 #include "sim/scenario/shipped.h"
+#include "sim/scenario/value.h"
 
 #define FOLDER "scenarios"
 
@@ -62,6 +63,13 @@ static void add_item_override(GArray *list, const char *section, const char *key
     g_array_append_val(list, o);
 }
 
+static void add_item_time(GArray *list, const char *key, int64_t ns)
+{
+    static const sim_key time = {.name = "time", .kind = SIM_KEY_TIME, .def = "0 s"};
+    g_autofree char *text = sim_value_print(&time, &ns);
+    add_item_override(list, "scenario", key, g_intern_string(text));
+}
+
 /* If [regress] gives no duration, run a minute at most, with a warm-up shortened in proportion. */
 static void add_short_time(const sim_regress *r, const model_scenario_config *s, GArray *list)
 {
@@ -69,11 +77,9 @@ static void add_short_time(const sim_regress *r, const model_scenario_config *s,
         return;
     const int64_t warm_up_ns =
         (int64_t)((double)s->warm_up_ns * ((double)short_ns / (double)s->duration_ns));
-    add_item_override(list, "scenario", "duration",
-                      analysis_print("%" G_GINT64_FORMAT " ns", short_ns));
+    add_item_time(list, "duration", short_ns);
     if (!sim_regress_overrides(r, "scenario.warm-up"))
-        add_item_override(list, "scenario", "warm-up",
-                          analysis_print("%" G_GINT64_FORMAT " ns", warm_up_ns));
+        add_item_time(list, "warm-up", warm_up_ns);
 }
 
 static GArray *item_overrides_of(const sim_regress *r, const sim_config *config,
@@ -268,6 +274,7 @@ static void add_regress_item(set_reader s, GPtrArray *items, const char *file)
         .file = g_strdup(file), .name = sim_safe_name(name),
         .skipped = missing ? g_strdup_printf("there is no file %s", missing) : NULL,
         .cases = g_ptr_array_new_with_free_func(regress_case_free),
+        .inherits_policies = r->inherits_policies,
         .replications = MIN(r->replications ? r->replications : REPLICATIONS, most),
         .calm = s.choice->form == SIM_REGRESS_QUICK && sim_suite_is_calm(file)};
     g_autoptr(GArray) overrides = item_overrides_of(r, config, s.choice->form);

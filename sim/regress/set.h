@@ -25,6 +25,7 @@ typedef struct sim_regress_item {
     char *file, *name;          /* name: of the baseline, fit for a file name */
     char *skipped;              /* why the scenario is not run; may be NULL */
     GPtrArray *cases;           /* sim_regress_case */
+    bool inherits_policies;     /* an included file lists them */
     int64_t replications;
     bool calm;                  /* it is one of the quick suite's scenarios for verdicts */
     char *path;                 /* of the baseline */

@@ -18,6 +18,7 @@
 
 typedef struct sim_regress {
     GPtrArray *policies;        /* char *; may be NULL */
+    bool inherits_policies;     /* an included file lists them */
     int64_t replications;       /* 0: not given */
     bool optional;              /* leave the scenario out if a file that it needs is missing */
     GArray *overrides;          /* sim_override, for the short form; strings belong to the arena */
