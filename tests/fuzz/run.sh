@@ -21,7 +21,8 @@ samples() {
 inputs() {
     case $1 in
     results) echo 30 ;;
-    replay | scenario | measurements) echo 2000 ;;
+    measurements) echo 300 ;;
+    replay | scenario) echo 2000 ;;
     peer | sweep) echo 5000 ;;
     trace) echo 10000 ;;
     baseline) echo 50000 ;;
