@@ -17,7 +17,7 @@ enum {
     FEW = 15, MANY = 100,       /* most runs of a value: if they are long, and if short */
     TOGETHER = 800              /* about so many runs for all values of a policy, if very short */
 };
-/* Events that the runs of a value may simulate together: some ten seconds of processor time, and
+/* Events that the runs of a value may simulate together: about ten seconds of processor time, and
  * three if there are more than MANY runs. FEW runs are always allowed. */
 static const int64_t MOST_EVENTS = 50000000, SHORT_EVENTS = 15000000;
 

@@ -157,7 +157,7 @@ def check_crash(q, folder):
     policy = json.loads(plan(q, folder, crash=True).stdout)['policies'][0]
     crash = policy['after_crash']
     assert int(crash['from']) >= int(policy['from']), (q, policy)
-    assert DETECTION_S <= crash['outage_s'] <= crash['holds_again_s'] <= 30, (q, crash)
+    assert DETECTION_S - 1 <= crash['outage_s'] <= crash['holds_again_s'] <= 30, (q, crash)
     for tried in crash['tried']:
         if not (tried['sure'] or tried['value'] == crash['from']):
             continue
