@@ -10,13 +10,21 @@
 
 /* ---- reading -------------------------------------------------------------------------------- */
 
-/* Runs (int64_t) of the plan that meet an SQL condition on plan_run. */
+/* SQL: the tables plan_run and plan_crash_run as one table `p`. Older files lack the second. */
+static const char *with_all_plan_runs(analysis_results *results)
+{
+    return analysis_print("WITH p AS (SELECT *, 0 AS crash, rowid AS place FROM plan_run%s)",
+                          analysis_has_table(results, "plan_crash_run")
+                              ? " UNION ALL SELECT *, 1, rowid FROM plan_crash_run" : "");
+}
+
+/* Runs (int64_t) of the plan that meet an SQL condition on `p` and `run`. */
 static GArray *planned_runs(analysis_results *results, const char *condition)
 {
     GArray *ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
     g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
-        "SELECT DISTINCT run_id FROM plan_run JOIN run USING (run_id) WHERE %s ORDER BY 1",
-        condition);
+        "%s SELECT DISTINCT run_id FROM p JOIN run USING (run_id) WHERE %s ORDER BY 1",
+        with_all_plan_runs(results), condition);
     while (analysis_row(results, s)) {
         const int64_t id = sqlite3_column_int64(s, 0);
         g_array_append_val(ids, id);
@@ -29,8 +37,10 @@ GArray *analysis_plan_runs(analysis_results *results)
     if (!analysis_has_table(results, "plan_text") || !analysis_any(results,
             "SELECT 1 FROM plan_text WHERE run_id = (SELECT max(run_id) FROM run)"))
         return NULL;
+    /* If a policy was tried with a crash, its answer rests on those runs. */
     g_autoptr(GArray) ids = planned_runs(results,
-                                         "at_limit AND year = (SELECT max(year) FROM plan_run)");
+        "at_limit AND year = (SELECT max(year) FROM p) AND crash = (SELECT max(q.crash) FROM p q"
+        " JOIN run r USING (run_id) WHERE r.policy = run.policy AND q.year = p.year)");
     return ids->len > 0 ? g_steal_pointer(&ids) : NULL;
 }
 
@@ -55,14 +65,11 @@ GArray *analysis_plan_points(analysis_results *results)
 {
     GArray *points = g_array_new(FALSE, FALSE, sizeof(analysis_plan_point));
     g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
-        "WITH p AS (SELECT *, 0 AS crash, rowid AS place FROM plan_run%s)"
-        " SELECT policy, value, down, satisfied, group_concat(run_id), count(*), year, at_limit,"
+        "%s SELECT policy, value, down, satisfied, group_concat(run_id), count(*), year, at_limit,"
         " agents, capacity_bps, nodes, offered_load, crash FROM p JOIN run USING (run_id)"
         " GROUP BY year, policy, crash, value"
         " ORDER BY year, (SELECT min(q.rowid) FROM plan_run q JOIN run r USING (run_id)"
-        "  WHERE r.policy = run.policy), crash, min(place)",
-        analysis_has_table(results, "plan_crash_run")
-            ? " UNION ALL SELECT *, 1, rowid FROM plan_crash_run" : "");
+        "  WHERE r.policy = run.policy), crash, min(place)", with_all_plan_runs(results));
     while (analysis_row(results, s)) {
         const analysis_plan_point point = {
             .policy = text_or_empty(s, 0), .value = text_or_empty(s, 1),
