@@ -206,14 +206,16 @@ static const model_feature features[] = {
         .applies = model_has_saturated_counts),
     ROW("the procedure and rate of reassignments", YES, YES, YES,
         .keys = "[policy] handover switch-message switch-rate-limit switch-rate switch-rate-max"),
-    ROW("other settings of policies", YES, UNTESTED, UNTESTED,
+    ROW("settings of the simpler policies", YES, UNTESTED, UNTESTED,
+        .keys = "[policy] high low acceptable-total acceptable-nodes interval"),
+    ROW("other settings of policies", NO("it underestimated the loss with some of them"), UNTESTED,
+        UNTESTED,
         .keys = "[policy] load-option reference-packets reference-bytes light mn-count-unit "
                 "queue-signal advertise-capacity reg-timeout-floor reg-timeout-max one-unanswered "
                 "dwell resend resend-first resend-max resend-count handoff-lifetime handoff-end "
                 "handoff-bound queue-full-scale candidates coarse-count retry-dropped top-share "
                 "count-top count-gap count-gap-share normalise-count count-target information "
-                "target-choice target-below-self binding-choice high low acceptable-total "
-                "acceptable-nodes interval"),
+                "target-choice target-below-self binding-choice"),
 
     /* Security. */
     ROW("IPsec", YES, REFUSED("handshakes queue per session"),
