@@ -18,7 +18,7 @@ _mip6sim()
         list=$(sed -En 's/^  (-., )?(--[a-z-]+).*/\2/p' <<<"$help")
     else
         # "Usage: mip6sim list [OPTION...] policies|systems": arguments in lower case are typed as they are.
-        list=$(sed -En '1s/^Usage: mip6sim [a-z]+( \[OPTION...\])?//p' <<<"$help" | grep -oE '[[| ][a-z]+' | tr -d '[|')
+        list=$(sed -E '1s/^Usage: mip6sim [a-z]+( \[OPTION...\])?//; /^$/{1!Q}' <<<"$help" | grep -oE '[[| ][a-z]+' | tr -d '[|')
         [ "${words[1]}" != help ] || list+=" $commands"
         [ -n "$list" ] || { _filedir '@(ini|db)'; return; }
     fi
