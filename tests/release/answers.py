@@ -22,6 +22,9 @@ SHORT = ["--set", "scenario.duration=12 s", "--set", "scenario.warm-up=10 s"]
 JSON: dict[str, list[str]] = {
     "compare": ["./quickstart.ini", *SHORT, "-p", "static-dhaad,hybrid:tuned", "-r", "20",
                 "-o", "x.db"],
+    # Overload gives the comparison a note.
+    "compare --set traffic.load=300%": ["./quickstart.ini", *SHORT, "-p", "static-dhaad,fair",
+                                        "-r", "2", "-o", "overload.db"],
     "diff": ["x.db", "--run", "1,2"],
     "bench": ["hold", "--divide", "1000", "--repeats", "1"],
     "plan": ["./quickstart.ini", *SHORT, "--vary", "home-agents.count=2..3",
@@ -78,7 +81,7 @@ def outputs(program: str) -> Iterator[str]:
     for command, words in JSON.items():
         # The first release has no `plan`.
         if text := run(program, *command.split(), *words, "--json"):
-            yield from fields(json.loads(text), f"json {command} $")
+            yield from fields(json.loads(text), f"json {command.partition(' --')[0]} $")
     db = sqlite3.connect("x.db")
     for (table,) in db.execute("select name from sqlite_schema where type in ('table', 'view')"):
         for column in db.execute(f"select name from pragma_table_info('{table}')"):
