@@ -101,7 +101,7 @@ Test(models_classes, a_class_of_all_nodes_has_the_figures_of_the_run)
     cr_assert_eq(run_text(text, 3, &t, print), SIM_STOP_END);
     for (size_t i = 0; (m = model_metric_at(i)) != NULL; i++) {
         g_autofree char *name = g_strconcat(m->name, "@cars", NULL);
-        if (!m->per_class || g_str_has_prefix(m->name, "backhaul_"))     /* only sites have these */
+        if (!m->per_class || g_str_has_prefix(m->name, "backhaul_"))     /* only for sites */
             continue;
         double value = tally_metric_of(&t, name);
         cr_assert_float_eq(value, tally_metric_of(&t, m->name), 1e-9, "%s", name);
