@@ -27,7 +27,8 @@ static void restate_for_survivors(const model_settings *s, const model_failure *
                                   const capacity_failure *down, GArray *overrides)
 {
     static const char *const kinds[] = {"crash", "hang", "isolate", "leave"};
-    for (const model_failure *f = s->failures; f < s->failures + s->n_failures; f++) {
+    for (size_t at = 0; at < s->n_failures; at++) {
+        const model_failure *f = &s->failures[at];
         const char *agent = s->agents[f->agent].name;
         if (f->section != cancelled->section ||
             g_strv_contains((const char *const *)down->agents, agent))
@@ -47,7 +48,8 @@ static void restate_for_survivors(const model_settings *s, const model_failure *
 static void cancel_failures_of(const model_settings *s, const model_agent_settings *agent,
                                const capacity_failure *down, GArray *overrides)
 {
-    for (const model_failure *f = agent->failures; f < agent->failures + agent->n_failures; f++) {
+    for (size_t at = 0; at < agent->n_failures; at++) {
+        const model_failure *f = &agent->failures[at];
         if (!*f->name || sim_overrides_find(overrides, "failure", f->name, "remove"))
             continue;
         sim_overrides_add(overrides, OPTION, "failure", f->name, "remove", "yes");

@@ -24,7 +24,8 @@ static void check_special_values(const sim_group *group, const sim_key *keys, si
     static const char *const continuous[] = {"tie-seed", "join", "handover-rate", "step", "spread",
                                              "drain-time", "slack", NULL};
     g_autoptr(GRegex) special = g_regex_new("; (0|-1)( [a-z/%]+)?: ", 0, 0, NULL);
-    for (const sim_key *key = keys; key < keys + n; key++) {
+    for (size_t k = 0; k < n; k++) {
+        const sim_key *key = &keys[k];
         g_autoptr(GMatchInfo) match = NULL;
         if (!g_regex_match(special, key->help, 0, &match) || g_strv_contains(continuous, key->name))
             continue;

@@ -16,7 +16,8 @@ static void expect_declared(const sim_group *group, const char *key, const char 
 
 static void expect_keys_declared(const sim_group *group, const sim_key *keys, size_t n)
 {
-    for (const sim_key *key = keys; key < keys + n; key++) {
+    for (size_t k = 0; k < n; k++) {
+        const sim_key *key = &keys[k];
         if (g_strcmp0(key->name, group->select) == 0 || g_strcmp0(key->name, group->select2) == 0)
             continue;
         if (key->kind != SIM_KEY_CHOICE)
