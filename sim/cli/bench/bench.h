@@ -4,6 +4,8 @@
 
 #include <glib.h>
 
+#include "sim/scenario/override.h"
+
 /* A table of measurements. */
 typedef struct sim_figures sim_figures;
 
@@ -57,10 +59,9 @@ typedef struct sim_bench_cost {
     int64_t peak_kib;
 } sim_bench_cost;
 
-/* Run the scenario `file` with overrides ("group.key=value", NULL at the end) in a separate
- * process. Replaces the results file `db`. Returns an exit code; errors are printed. */
-int sim_bench_run(const char *file, const char *const *overrides, const char *db,
-                  sim_bench_cost *cost);
+/* Run the scenario `file` with an array of sim_override in a separate process. Replaces
+ * the results file `db`. Returns an exit code; errors are printed. */
+int sim_bench_run(const char *file, const GArray *overrides, const char *db, sim_bench_cost *cost);
 
 /* The number that a query of a results file returns, or NAN. */
 double sim_bench_ask(const char *db, const char *sql);
