@@ -5,6 +5,10 @@
 
 #include "models/config/config.h"
 
+/* The error for a failure, an attack or a start that would never happen. */
+#define MODEL_TOO_LATE \
+    "must be before the end of the run: choose an earlier time, or raise `duration` in [scenario]"
+
 /* NULL with *error. at, key: where the scenario names the agent. */
 model_agent_settings *model_settings_agent(const model_settings *settings, const sim_section *at,
                                            const char *key, const char *name, GError **error);

@@ -135,7 +135,7 @@ static bool check_threat(const model_settings *s, const sim_section *at, GError 
     if (*c->name_of && !model_settings_agent(s, at, "name-of", c->name_of, error))
         return false;
     if (c->at_ns >= s->scenario->duration_ns)
-        return sim_config_fail(at, "at", error, "must be before the end of the run");
+        return sim_config_fail(at, "at", error, MODEL_TOO_LATE);
     if (model_threat_until_ns(s, at) <= c->at_ns)
         return sim_config_fail(at, "until", error, "must be after `at`");
     return true;

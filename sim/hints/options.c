@@ -164,10 +164,22 @@ static char *refuse_system_as_profile(const sim_word *word)
                            word->option->long_name, sim_cli_quote(repaired));
 }
 
+/* The bounds of `--vary capacity=1..10` lack a unit, which the error would tell only next time. */
+static char *add_range_hint(char *error, const sim_word *word)
+{
+    g_autofree char *first = error;
+    const bool lacks_units = g_regex_match_simple("=\\s*[\\d.]+\\s*\\.\\.", word->value,
+                                                  G_REGEX_RAW, 0) && !strstr(first, "count=");
+    return g_strconcat(first, lacks_units ? ". If the key has a unit, give it to both bounds and "
+                       "to a step, as in '1 Mbit/s .. 10 Mbit/s step 1 Mbit/s'" : "", NULL);
+}
+
 static char *refuse_value(const sim_word *word)
 {
     char *error = refuse_bare_key(word);
-    return error ? error : refuse_system_as_profile(word);
+    if (error)
+        return add_range_hint(error, word);
+    return refuse_system_as_profile(word);
 }
 
 char *sim_hint_options(const sim_command_line *line)

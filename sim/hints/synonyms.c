@@ -92,6 +92,8 @@ const sim_synonym sim_synonyms[] = {
     /* Values. */
     {"none default standard baseline", "static-dhaad static off"},
     {"rr", "round-robin"},
+    {"wrr weightedroundrobin weightedrandom", "weighted"},
+    {"hash iphash sourcehash consistenthash consistenthashing ecmp", "random"},
     {"leastconnections leastconn", "least-sessions"},
     {"p2c poweroftwo poweroftwochoices", "two-choices"},
     {"draft deng", "hybrid"},
