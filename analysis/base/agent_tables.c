@@ -251,6 +251,22 @@ static GArray *add_agent_table(GPtrArray *tables, const agent_view *v, analysis_
     return rows;
 }
 
+static void add_load_table(GPtrArray *tables, const agent_view *v, guint most_agents)
+{
+    if (v->lines->len > 0 && v->window_s > 0)
+        add_summary_rows(v, add_agent_table(tables, v, ANALYSIS_RANKED_LOAD, false, most_agents));
+}
+
+GPtrArray *analysis_load_table(analysis_results *r, analysis_runs *const *columns, guint n,
+                               guint most_agents)
+{
+    GPtrArray *tables = g_ptr_array_new_with_free_func(agent_table_free);
+    agent_view v = view_of(r, columns, n, false);
+    add_load_table(tables, &v, most_agents);
+    view_clear(&v);
+    return tables;
+}
+
 GPtrArray *analysis_agent_tables(analysis_results *r, analysis_runs *const *columns, guint n,
                                  guint most_agents)
 {
@@ -263,8 +279,7 @@ GPtrArray *analysis_agent_tables(analysis_results *r, analysis_runs *const *colu
         has_counts = has_counts && !analysis_withholds_node_counts(r, columns[i]->ids);
     }
     agent_view v = view_of(r, columns, n, false);
-    if (v.lines->len > 0 && v.window_s > 0)
-        add_summary_rows(&v, add_agent_table(tables, &v, ANALYSIS_RANKED_LOAD, false, most_agents));
+    add_load_table(tables, &v, most_agents);
     if (single) {
         view_clear(&v);
         v = view_of(r, columns, n, true);

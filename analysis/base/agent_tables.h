@@ -24,3 +24,6 @@ typedef struct analysis_agent_table {
  * most_agents agents keeps those with the highest values, and says so. */
 GPtrArray *analysis_agent_tables(analysis_results *results, analysis_runs *const *columns, guint n,
                                  guint most_agents);
+/* Like analysis_agent_tables, but only the table of ranked loads. */
+GPtrArray *analysis_load_table(analysis_results *results, analysis_runs *const *columns, guint n,
+                               guint most_agents);

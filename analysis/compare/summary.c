@@ -313,10 +313,9 @@ static void put_agent_row(table *t, const analysis_table_row *line, bool bars)
 /* Only the first table, the load distribution, has bars. The short form has no other. */
 static void put_agents(table *t)
 {
-    g_autoptr(GPtrArray) tables = analysis_agent_tables(
-        t->results, t->columns, t->n, t->style->brief ? MAX_BRIEF_AGENTS : MAX_AGENTS);
-    if (t->style->brief && tables->len > 1)
-        g_ptr_array_set_size(tables, 1);
+    g_autoptr(GPtrArray) tables = t->style->brief
+        ? analysis_load_table(t->results, t->columns, t->n, MAX_BRIEF_AGENTS)
+        : analysis_agent_tables(t->results, t->columns, t->n, MAX_AGENTS);
     ANALYSIS_EACH(const analysis_agent_table, agents, tables) {
         put_heading(t, agents->heading);
         ANALYSIS_EACH_IN(const analysis_table_row, line, agents->rows)
@@ -368,12 +367,17 @@ static void put_summary_losses(table *t)
 static const char *main_cause_text(const table *t, const analysis_runs *runs)
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(t->results, 0,
-        "SELECT cause, total(packets) / sum(total(packets)) OVER () FROM measured_loss"
-        " WHERE run_id IN (%s) GROUP BY cause ORDER BY 2 DESC, 1 LIMIT 1", runs->ids);
+        "SELECT cause, total(packets) FROM measured_loss WHERE run_id IN (%s) GROUP BY cause"
+        " ORDER BY 2 DESC, 1", runs->ids);
     if (!analysis_row(t->results, s))
         return NULL;
-    return analysis_print("%s (%s of the losses)", analysis_cause_words(analysis_column(s, 0)),
-                          analysis_time_share_text(sqlite3_column_double(s, 1)));
+    const char *cause = analysis_column(s, 0);
+    const double most = sqlite3_column_double(s, 1);
+    double all = most;
+    while (analysis_row(t->results, s))
+        all += sqlite3_column_double(s, 1);
+    return analysis_print("%s (%s of the losses)", analysis_cause_words(cause),
+                          analysis_time_share_text(most / all));
 }
 
 static void put_main_causes(table *t)
