@@ -161,7 +161,9 @@ char *analysis_compare_undecided_text(const analysis_comparison *c, const analys
 {
     g_autofree char *change = analysis_compare_change(m, policy);
     size_t pairs = analysis_pairs_to_decide_among(m, policy, c->level, open_tests);
-    const char *needed = analysis_trifling(m, policy) ? "too small to matter"
+    const bool censored = m->cells[0].lower_bound || m->cells[policy].lower_bound;
+    const char *small = censored ? "only lower bounds are known" : "too small to matter";
+    const char *needed = analysis_trifling(m, policy) ? small
         : pairs ? analysis_print("needs about %zu%creplications", pairs, ANALYSIS_JOINT)
         : analysis_print("needs over %d%creplications", ANALYSIS_MOST_PAIRS, ANALYSIS_JOINT);
     return g_strdup_printf("%s%s from %s (%s)", m->words, where, change, needed);
@@ -268,10 +270,11 @@ static void put_changes(const verdict *v)
     g_autoptr(GString) cost = costs(v);
     put_sentence(v, who, first);
     put_sentence(v, first->len ? "But it" : who, second);
-    if (first->len + second->len == 0)
-        g_string_append_printf(v->out, "No metric is significantly better or worse%s.\n",
-                               lacks_power(v) ? ", but replications are too few" : "");
     put_sentence(v, first->len + second->len ? "It" : who, cost);
+    if (first->len + second->len == 0)
+        g_string_append_printf(v->out, "No %smetric is significantly better or worse%s.\n",
+                               cost->len ? "other " : "",
+                               lacks_power(v) ? ", but replications are too few" : "");
 }
 
 /* Write one list for each reason. */
