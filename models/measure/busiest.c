@@ -30,7 +30,7 @@ static const model_metric rows[] = {
      .help = "offered utilisation of the busier direction of the busiest correspondent's "
              "link" IN_PERIOD,
      .undefined = "[correspondents] has no `rate`"},
-    {"lasting_link_load", "lasting link load", "1", LOAD,
+    {"lasting_link_load", "mean load of busiest link", "1", LOAD,
      .help = "offered utilisation of the busiest link of any kind, mean over the run",
      .undefined = "no link has a `rate`"},
     {"busiest_load", "busiest period", "1", LOAD, .per_agent = true,

@@ -14,8 +14,8 @@ static const model_metric rows[] = {
              "`capacity-packets`, if that is more",
      .undefined = "it was never in service, or its capacity is unlimited"},
     {"capacity_bps", "capacity", "bit/s", .per_agent = true, .scaling = MODEL_INVARIANT,
-     .help = "forwarding capacity of this agent, excluding packet_cost; with `capacity-packets`, "
-             "for packets of the scenario's mean size",
+     .help = "bit rate that this agent can forward, not counting the processing time per packet; "
+             "with `capacity-packets`, for packets of the scenario's mean size",
      .undefined = "it is unlimited"},
     {"limit_pps", "packet rate limit", "1/s", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "`capacity-packets` of this agent", .undefined = "it has no such limit"},
