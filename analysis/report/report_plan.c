@@ -95,7 +95,6 @@ static gboolean spell_requirement(const GMatchInfo *match, GString *out, gpointe
     return FALSE;
 }
 
-/* The question for a reader who knows no keys and metrics. g_free. */
 static char *question_in_words(const char *question, const char *key)
 {
     g_autofree char *words = analysis_key_words(key);
@@ -106,6 +105,13 @@ static char *question_in_words(const char *question, const char *key)
     char *spelt = g_regex_replace_eval(requirement, text->str, -1, 0, 0, spell_requirement, NULL,
                                        NULL);
     return spelt ? spelt : g_strdup(text->str);
+}
+
+char *analysis_plan_question(analysis_results *results)
+{
+    g_autofree char *key = analysis_plan_text(results, "key");
+    g_autofree char *question = analysis_plan_text(results, "question");
+    return question_in_words(question, key);
 }
 
 /* Append the texts whose part is in an SQL list, such as "'answer', 'detail'". */
@@ -120,9 +126,8 @@ static void put_plan_sentences(analysis_page *page, const char *parts)
 
 static void put_plan_answer(analysis_page *page, bool with_details)
 {
-    g_autofree char *key = analysis_plan_text(page->results, "key");
     g_autofree char *question = analysis_plan_text(page->results, "question");
-    g_autofree char *plain = question_in_words(question, key);
+    g_autofree char *plain = analysis_plan_question(page->results);
     analysis_page_put(page, "<h2 id=\"question\">Question</h2>\n<p>%s<br><span class=\"dim\">%s"
                       "</span></p>\n<h2 id=\"answer\">Answer</h2>\n<div class=\"verdict\">\n",
                       plain, question);

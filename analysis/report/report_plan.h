@@ -20,6 +20,8 @@ typedef struct analysis_plan_point {
 GArray *analysis_plan_points(analysis_results *results);
 /* The text of this part in plan_text, or "". Free with g_free. */
 char *analysis_plan_text(analysis_results *results, const char *part);
+/* The question for a reader who knows no keys and metrics. Free with g_free. */
+char *analysis_plan_question(analysis_results *results);
 
 /* The required metric that sets the limit, against the varied key. With growth, it shows the last
  * year. */
