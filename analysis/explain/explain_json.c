@@ -112,8 +112,10 @@ static void put_json_agent(const analysis_agent_story *story, const analysis_age
     analysis_json_begin(out, 4, NULL, '{');
     analysis_json_text(out, "agent", a->name);
     analysis_json_number(out, "capacity_bps", a->capacity_bps > 0 ? a->capacity_bps : NAN);
-    analysis_json_number(out, "offered_bps", a->offered_bps);
-    analysis_json_number(out, "load", a->load);
+    analysis_json_number(out, "offered_bps", a->nodes_bps);
+    analysis_json_number(out, "load", a->nodes_load);
+    analysis_json_number(out, "measured_bps", a->offered_bps);
+    analysis_json_number(out, "measured_load", a->load);
     analysis_json_number(out, "signalling", unless_sampled(story, a->signalling));
     analysis_json_number(out, "lost_messages", unless_sampled(story, (double)a->lost_messages));
     analysis_json_number(out, "queue_packets", (double)a->queue_packets);

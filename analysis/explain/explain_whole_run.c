@@ -1,4 +1,4 @@
-/* Relates the ten seconds of an agent's story to the whole run. See explain.h.
+/* Relates the interval that is explained for an agent to the whole run. See explain.h.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "analysis/base/clock.h"
@@ -30,11 +30,38 @@ static void add_overloads(analysis_results *r, int64_t run_id, const analysis_ag
     g_string_append(out, periods > 0 ? ". " : "");
 }
 
+/* Append the failures and drains of the agent, except the one in the interval, which is explained
+ * in detail. */
+static void add_other_failures(analysis_results *r, int64_t run_id,
+                               const analysis_agent_story *story, GString *out)
+{
+    enum { MOST_NAMED = 3 };
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, 0, story->self->name,
+        "SELECT began_ns / 1e9, ended_ns / 1e9 FROM failure JOIN node USING (run_id, node_id)"
+        " WHERE run_id = ?1 AND node.name = ?3 ORDER BY began_ns");
+    guint periods = 0;
+    while (analysis_row(r, s)) {
+        const double from_s = sqlite3_column_double(s, 0);
+        if ((story->failure && story->failure->began_s == from_s) || periods++ >= MOST_NAMED)
+            continue;
+        if (periods == 1)
+            g_string_append_printf(out, "%s was out of service", story->self->name);
+        g_string_append_printf(out, "%s from %s to %s", periods > 1 ? "," : "",
+                               analysis_time_text(story->clock_s, from_s, -1),
+                               sqlite3_column_type(s, 1) == SQLITE_NULL ? "the end"
+                               : analysis_time_text(story->clock_s, sqlite3_column_double(s, 1),
+                                                    -1));
+    }
+    if (periods > 0)
+        g_string_append(out, periods > MOST_NAMED ? " and later. " : ". ");
+}
+
 char *analysis_agent_whole_run(analysis_results *r, int64_t run_id,
                                const analysis_agent_story *story)
 {
     GString *out = g_string_new(NULL);
     add_overloads(r, run_id, story, out);
+    add_other_failures(r, run_id, story, out);
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
     const analysis_sample lost = analysis_agent_metric(r, &(analysis_runs){.ids = id},
                                                        story->self->name, "dropped_packets");

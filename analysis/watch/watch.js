@@ -35,7 +35,7 @@ class Page {
         this.get('load-legend').replaceWith(this.legend(['', '', 'Load of the most loaded agent, in % of its capacity:'],
             ['bar', colour(.7), 'up to 75'], ['bar', colour(.9), 'up to 100'], ['bar', colour(1.2), 'up to 150'],
             ['bar', colour(9), 'above'], ['tick', '', 'a node switches agents'],
-            ['thin', 'var(--mark)', 'an agent has failed'], ['bar', '#80808050', 'warm-up']));
+            ['thin', 'var(--mark)', 'an agent fails or drains'], ['bar', '#80808050', 'warm-up']));
         this.get('speed').append(...SPEEDS.map(speed => element('option', {value: speed}, speed + ' \u00d7')));
         this.get('time').max = this.data.end;
         const names = new Set(this.data.runs.flatMap(run =>

@@ -43,7 +43,8 @@ static const struct {
     {"loads", "SELECT t_ns / 1000000 AS t, mn_id AS node, node_id AS agent, bytes FROM node_load"
               " WHERE run_id = ?1 ORDER BY t_ns, mn_id"},
     {"downloads", "SELECT mn_id AS node, began_ns / 1000000 AS began, ended_ns / 1000000 AS ended,"
-                  " bytes, lost_packets AS lost FROM download WHERE run_id = ?1 ORDER BY began_ns"},
+                  " bytes, lost_packets AS lost, complete FROM download WHERE run_id = ?1"
+                  " ORDER BY began_ns"},
     {"decisions", "SELECT t_ns / 1000000 AS t, mn_id AS node, ha_id AS agent, target_id AS target,"
                   " " ANALYSIS_BRANCH " AS branch, " ANALYSIS_BY_QUEUE " AS by_queue,"
                   " round(own_queue / 655.35, 1) AS own_load,"
@@ -144,8 +145,8 @@ void analysis_watch_run(analysis_results *r, int64_t run_id, GString *out)
     g_string_append(out, "{\"run\":");
     put_page_table(r, run_id, "SELECT policy, simulated_ns / 1000000 AS ended FROM run"
                               " WHERE run_id = ?1", out);
-    g_string_append_printf(out, ",\"warm_up\":%.0f,\"agents\":[",
-                           1000 * analysis_warm_up_s(r, run_id));
+    g_string_append_printf(out, ",\"warm_up\":%.0f,\"rates\":%d,\"agents\":[",
+                           1000 * analysis_warm_up_s(r, run_id), analysis_has_rates(r, run_id));
     g_autoptr(GPtrArray) agents = analysis_agents_sampled(r, run_id);
     for (guint i = 0; i < agents->len; i++) {
         g_string_append(out, i ? "," : "");

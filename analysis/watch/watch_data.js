@@ -186,7 +186,10 @@ class Run {
     absenceAt(agent, t) {
         if (agent.down)
             return 'down';
-        return t < (agent.joins ?? 0) ? 'not joined' : this.failureAt(agent, t) >= 0 ? 'failed' : null;
+        const failure = this.failureAt(agent, t);
+        if (failure >= 0)
+            return this.failures.kind[failure] === 'leave' ? 'drain' : 'failed';
+        return t < (agent.joins ?? 0) ? 'not joined' : null;
     }
 
     /* The nodes of each agent, those with most traffic first; at last, those without an agent. */

@@ -77,7 +77,8 @@ function reason(run, node, k) {
     for (let i = countUpTo(d.t, s.from[k]) - 1; i >= 0 && d.t[i] >= since; i--)
         if (d.node[i] === run.nodes.id[node] && d.target[i] === agent.id) {
             const [own, here, what, unit] = d.by_queue[i]
-                ? [d.own_load[i], d.target_load[i], 'load', ' %'] : [d.own_count[i], d.target_count[i], 'nodes', ''];
+                ? [d.own_load[i], d.target_load[i], run.rates ? 'load' : 'queue', ' %']
+                : [d.own_count[i], d.target_count[i], 'nodes', ''];
             return `${run.agents[run.agentOf.get(d.agent[i])].name} sent it here because ${run.branches[d.branch[i]]} ` +
                 `(its ${what} ${own}${unit}, here ${here}${unit} as reported ${(d.age[i] / 1000).toFixed(1)} s earlier)`;
         }
@@ -110,7 +111,8 @@ function slowestDownloads(run, id) {
 function download(data, run, i) {
     const d = run.downloads, kb = Math.round(d.bytes[i] / 1000).toLocaleString('en');
     const lost = d.lost[i] > 0 ? `, ${plural(d.lost[i], 'packet')} lost` : '';
-    return [`${((d.ended[i] - d.began[i]) / 1000).toFixed(1)} s for ${kb} kB${lost}, from `,
+    const seconds = ((d.ended[i] - d.began[i]) / 1000).toFixed(1);
+    return [`${d.complete[i] ? '' : 'unfinished after '}${seconds} s for ${kb} kB${lost}, from `,
             atTime(data, d.began[i])];
 }
 

@@ -150,6 +150,20 @@ def check_timeline(case):
         near("longest outage", first_row, longest[1], 1e-6)
 
 
+def check_unfinished_outages(case):
+    """An unfinished outage is drawn until its node left or the run ended, as `explain` says."""
+    script = pathlib.Path(f"{case.name}/timeline.gp").read_text()
+    names = re.findall(r"'(mn\d+)' \d+", script)
+    drawn = dict(blocks(f"{case.name}/timeline.dat")).get("unfinished outages", [])
+    censored = {name for name, in case.db.execute(
+        "select name from outage join node on node_id = mn_id where censored")}
+    assert {names[int(row[1])] for row in drawn} == censored & set(names)
+    for start, row, length, _ in drawn[:2]:
+        story = mip6sim("explain", f"{case.name}-history.db", "--node", names[int(row)])
+        left = re.search(r"left the simulation at ([\d.]+) s", story)
+        near("end of an outage", start + length, float(left[1]) if left else case.duration, 0.06)
+
+
 def check_methods(case):
     mip6sim("report", case.file, "-o", f"{case.name}.html")
     page = html.unescape(pathlib.Path(f"{case.name}.html").read_text())
@@ -171,5 +185,5 @@ for given in sys.argv[2:]:
     print("seed", given, flush=True)
     drawn_case = Case(int(given))
     for check in (check_loss, check_overload, check_signalling, check_absence, check_timeline,
-                  check_methods):
+                  check_unfinished_outages, check_methods):
         check(drawn_case)

@@ -563,9 +563,11 @@ Test(analysis_conclusions, means_and_pooled_distributions_have_their_known_value
     static const char *const names[] = {"delay", "downloads", "outages", "information-age"};
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
         g_autoptr(analysis_drawing) d = figure(names[i]);
-        bool cumulative = strcmp(names[i], "information-age") == 0;     /* two rows per step */
-        PLOTS(d, 1, cumulative ? 4 : 2, 0, 6);
-        PLOTS(d, 1, cumulative ? 4 : 2, 1, cumulative ? 200.0 / 3 : 1.0 / 3);
+        bool cumulative = strcmp(names[i], "information-age") == 0;
+        /* The row at the end of the second step. Only `outages` leaves the corners to gnuplot. */
+        const guint row = cumulative ? 4 : strcmp(names[i], "outages") == 0 ? 2 : 3;
+        PLOTS(d, 1, row, 0, 6);
+        PLOTS(d, 1, row, 1, cumulative ? 200.0 / 3 : 1.0 / 3);
         SAYS(d->caption, "of 3 replications are pooled");
     }
 }
