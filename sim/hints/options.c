@@ -30,6 +30,7 @@ static const struct {
     {"--(baseline|base|reference|against)", "compare", "the first of --policies is the baseline"},
     {"--(update|accept|bless|approve|rebaseline|save)(-baselines?)?", "regress",
      "`mip6sim bless --reason TEXT` updates the baselines"},
+    {"--(speed|fps|rate)", "watch", "the page has a control for its speed"},
     {"--list", "plot", "the help lists the figures"},
     {"--(table|tables)", "export", "--csv DIR writes one file for each table"},
     {"--(json|format)", "export",
@@ -114,6 +115,9 @@ static char *unknown_option_hint(const sim_command_line *line, const char *optio
         return g_strdup_printf("; did you mean `--%s`?", (char *)near->pdata[0]);
     if (others)
         return g_strconcat("; it is an option of ", others, NULL);
+    for (const sim_syntax *other = line->all; other->name; other++)
+        if (strcmp(other->name, name) == 0 && other != line->command)
+            return g_strdup_printf("; `mip6sim %s` is a command of its own", name);
     return as_key ? g_strconcat("; to change the scenario, write ", as_key, NULL)
                   : all_options_text(line->command);
 }
@@ -174,12 +178,24 @@ static char *add_range_hint(char *error, const sim_word *word)
                        "to a step, as in '1 Mbit/s .. 10 Mbit/s step 1 Mbit/s'" : "", NULL);
 }
 
-static char *refuse_value(const sim_word *word)
+/* `plot --out figure.jpg` would create a directory of that name. */
+static char *refuse_picture_format(const sim_syntax *command, const sim_word *word)
+{
+    if (strcmp(command->name, "plot") != 0 || strcmp(word->option->long_name, "out") != 0 ||
+        !g_regex_match_simple("\\.(jpe?g|gif|eps|tiff?|bmp)$", word->value, G_REGEX_RAW, 0) ||
+        g_file_test(word->value, G_FILE_TEST_IS_DIR))
+        return NULL;
+    return g_strdup_printf("--out: `%s` has an unknown format: end the name in .svg, .png or .pdf",
+                           word->value);
+}
+
+static char *refuse_value(const sim_syntax *command, const sim_word *word)
 {
     char *error = refuse_bare_key(word);
     if (error)
         return add_range_hint(error, word);
-    return refuse_system_as_profile(word);
+    error = refuse_picture_format(command, word);
+    return error ? error : refuse_system_as_profile(word);
 }
 
 char *sim_hint_options(const sim_command_line *line)
@@ -192,7 +208,7 @@ char *sim_hint_options(const sim_command_line *line)
         if (!word->option)
             error = refuse_option(line, i);
         else if (word->value)
-            error = refuse_value(word);
+            error = refuse_value(line->command, word);
         else if (word->option->arg != G_OPTION_ARG_NONE)
             error = g_strdup_printf("Missing argument for %s: write %s %s", word->text, word->text,
                                     word->option->arg_description ? word->option->arg_description
