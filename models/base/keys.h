@@ -17,7 +17,7 @@
 /* A key whose default is the value of the key with the same name in another group. */
 #define SAME_KEY(type, group, member, keyword, kind, ...) \
     KEY(type, member, keyword, kind, "=" group "." keyword, \
-        "default: the value in [" group "]", ##__VA_ARGS__)
+        "overrides the key of the same name in [" group "]", ##__VA_ARGS__)
 
 /* Initialises name, help and keys of a sim_group or a sim_variant. */
 #define TABLE(keyword, table, type, text) \

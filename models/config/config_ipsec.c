@@ -56,7 +56,7 @@ static const sim_key keys[] = {
     IKE(child_ns, "ike-child-time", TIME, "500 us", "processing time of a CREATE_CHILD_SA",
         1, 1e11),
     IKE(timeout_ns, "ike-timeout", TIME, "1 s",
-      "time to the first retransmission of a request; doubles each time", 1e6, 1e12),
+      "time until an unanswered IKE request is retransmitted; doubles each time", 1e6, 1e12),
     IKE(tries, "ike-tries", INT, "6",
       "unanswered requests before an IKE exchange is abandoned", 1, 30),
     IKE(half_open, "ike-half-open", INT, "100",

@@ -11,8 +11,9 @@
 #define X(...) KEY(model_site_config, __VA_ARGS__)
 static const sim_key site_keys[] = {
     X(agents, "agents", STRING, "",
-      "home agents at this site, as a list or a range such as gw1-gw4; or their number: 2 at [site "
-      "lyon] creates lyon0 and lyon1. A number that overrides a list continues or shortens it"),
+      "home agents at this site: their names, as a list or a range such as gw1-gw4, or their "
+      "number: 2 in [site lyon] creates lyon0 and lyon1. A number extends or cuts a list of names "
+      "that it overrides"),
     X(cells, "cells", STRING, "", "access routers at this site, by number, such as 0-2, 5"),
     X(backhaul.delay_ns, "delay", TIME, "4 ms",
       "one-way delay between the site and the core. Packets between a node and an agent of the "

@@ -23,21 +23,22 @@ static const char *const limit_names[] = {"address", "prefix", NULL};
 #define T(...) KEY(model_threat_config, __VA_ARGS__)
 static const sim_key threat_keys[] = {
     T(kind, "kind", CHOICE, "phantom-agent",
-      KINDS_IN_WORDS "type of attack; the attacker is a simulated node", .choices = kind_names),
+      KINDS_IN_WORDS "each of these attacks sends real packets", .choices = kind_names),
     T(from, "from", STRING, "",
-      "location of the attacker: home-link, elsewhere, or for false-load the misreporting agent; "
-      "empty: home-link for phantom-agent, otherwise elsewhere"),
+      "location of the attacker: home-link, or elsewhere (beyond the core). For false-load, the "
+      "name of the agent that lies. Empty: home-link for phantom-agent, otherwise elsewhere"),
     T(at_ns, "at", MOMENT, "0 s", "time at which the attack starts", 0, YEAR),
     T(until_ns, "until", MOMENT, "?0 s",
       "time at which the attack ends; not given: at the end of the run", 0, YEAR),
     T(rate, "rate", PER_S, "1 /s", "message rate of the attacker", 1, 1e5 * RATE_UNIT),
-    T(answers, "answers", BOOL, "off", "a phantom-agent acknowledges Binding Updates"),
+    T(answers, "answers", BOOL, "off", "for phantom-agent: it acknowledges Binding Updates, so "
+      "nodes believe that they are registered"),
     T(target, "target", STRING, "nobody",
-      "an agent, or nobody. forged-switch: where nodes are sent (nobody: an unused address); "
-      "forged-binding: whose nodes are hijacked (nobody: those of all agents); floods: the victim "
-      "(nobody: all agents)"),
+      "name of an agent, or nobody. For forged-switch, the agent to which nodes are sent (nobody: "
+      "an unused address). For forged-binding, the agent whose nodes are hijacked, and for floods, "
+      "the victim (nobody: all agents)"),
     T(name_of, "name-of", STRING, "",
-      "agent whose address a phantom-agent spoofs; empty: it uses its own"),
+      "for phantom-agent: the real agent whose address it spoofs; empty: it uses its own"),
     T(message, "message", CHOICE, "dhaad-reply",
       "for forged-switch: the draft's switch message, or that of RFC 5142",
       .choices = message_names),
@@ -66,7 +67,7 @@ static const sim_key defence_keys[] = {
       "rate limit on DHAAD replies per /64 prefix, with dhaad-limit = prefix",
       RATE_UNIT, 1e6 * RATE_UNIT),
     D(send, "send", BOOL, "off",
-      "Secure Neighbour Discovery (SEND, RFC 3971): agents sign their messages and ignore "
+      "Secure Neighbor Discovery (SEND, RFC 3971): agents sign their messages and ignore "
       "advertisements without a certificate; only overhead and processing time are modelled"),
     D(send_key, "send-key", INT, "2048", "RSA key length in bits, for send", 1024, 4096),
     D(sign_ns, "send-sign-time", TIME, "1 ms", "processing time to create a signature", 0, 1e10),

@@ -3,7 +3,7 @@
 #include "models/config/oracle_policy.h"
 
 static const mip6_key keys[] = {
-    {"interval", "interval at which all nodes are reassigned, in whole seconds; as bound-interval",
+    {"interval", "interval at which the oracle assigns all nodes again, in whole seconds",
      MIP6_UNIT_NS, MIP6_SECOND_NS, 86400 * MIP6_SECOND_NS,
      {10 * MIP6_SECOND_NS, 10 * MIP6_SECOND_NS, 10 * MIP6_SECOND_NS},
      offsetof(model_oracle_config, interval_ns), NULL},

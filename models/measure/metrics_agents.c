@@ -20,7 +20,8 @@ static const model_metric rows[] = {
     {"limit_pps", "packet rate limit", "1/s", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "`capacity-packets` of this agent", .undefined = "it has no such limit"},
     {"limit_bps", "bit rate limit", "bit/s", .per_agent = true, .scaling = MODEL_INVARIANT,
-     .help = "forwarding capacity of this agent if `capacity-packets` did not limit it",
+     .help = "for an agent with `capacity-packets`: its other limit, the bit rate given by "
+             "`capacity`",
      .undefined = "it has no `capacity-packets`, or no other limit"},
     {"packet_cost", "cost of a packet", "bytes", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "per-packet processing time, expressed as the bytes that this agent could forward in "
@@ -34,12 +35,13 @@ static const model_metric rows[] = {
      .help = "time-averaged queue length of this agent",
      .undefined = "the run ended within the warm-up"},
     {"mn_mean", "mean mobile nodes", "1", .per_agent = true, .scaling = MODEL_TIMES_SCALE,
-     .help = "time-averaged number of mobile nodes that this agent served; stale bindings do not "
-             "count. A sample (`scale`) withholds it if the policy reassigns nodes",
+     .help = "time-averaged number of mobile nodes that this agent served; bindings of nodes that "
+             "have gone elsewhere do not count. A run with `scale` omits this metric if the policy "
+             "reassigns nodes",
      .undefined = "it was never in service"},
     {"mn_max", "peak mobile nodes", "1", .per_agent = true,
-     .help = "maximum number of mobile nodes that this agent served; stale bindings do not "
-             "count",
+     .help = "maximum number of mobile nodes that this agent served; bindings of nodes that have "
+             "gone elsewhere do not count",
      .undefined = "it was never in service"},
     {"tunnelled_packets", "packets tunnelled", "packets", .per_agent = true,
      .scaling = MODEL_INVARIANT,

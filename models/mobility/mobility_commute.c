@@ -25,7 +25,8 @@ static const sim_key keys[] = {
       "nodes leave at random times within this window, drawn again for each journey", 0, 4.32e13),
     K(speed_mm_s, "speed", SPEED, "30 km/h", "speed of all nodes", 1, 1e7),
     K(centre_mm, "centre", LENGTH, "0 m",
-      "side of the central square that contains all workplaces", 0, 1e12),
+      "side length of the square, in the middle of the area, that contains all workplaces",
+      0, 1e12),
 };
 
 typedef struct place {

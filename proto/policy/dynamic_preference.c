@@ -62,7 +62,8 @@ static uint16_t dynamic_preference(const mip6_view *view, uint16_t configured)
 
 static const mip6_key keys[] = {
     {"acceptable-nodes",
-     "number of nodes that counts as an agent's full load; 0: only the queue counts",
+     "an agent lowers its preference as its queue grows, and as its number of nodes approaches "
+     "this value; 0: only the queue counts",
      MIP6_UNIT_NONE, 0, 1000000000, {0, 0, 0}, offsetof(preference_config, acceptable), NULL},
 };
 
