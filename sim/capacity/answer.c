@@ -290,7 +290,9 @@ static void put_limit_sentence(const GPtrArray *years, guint policy, GString *ou
     g_string_append_printf(out, " busiest %s is at %s", capacity_noun(q), capacity_load_text(load));
     if (q->grows)
         g_string_append_printf(out, " %s", capacity_year_text(a->year));
-    if (*t->failure->name)
+    if (t->recovery)
+        g_string_append_printf(out, " after the crash of %s", t->failure->name);
+    else if (*t->failure->name)
         g_string_append_printf(out, p->stated.found ? " with %s down"
                                     : strchr(t->failure->name, ',') ? " when %s are down"
                                                                     : " when %s is down",

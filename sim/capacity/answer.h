@@ -12,7 +12,7 @@ char *capacity_requirements_text(const GPtrArray *requirements);
 char *capacity_question_text(const capacity_question *question);
 
 /* The answer for a policy: "2 anchors per site are enough this year and next, also after a crash.
- * Limit: bit rate; the busiest anchor is at 86 % with barcelona down." */
+ * Limit: bit rate; the busiest anchor is at 86 % after the crash of barcelona." */
 char *capacity_summary(const GPtrArray *years, guint policy);
 /* Values in a few words: "5 or more", "none". */
 char *capacity_range_text(const capacity_question *question, const capacity_range *range);
