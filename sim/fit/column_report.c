@@ -7,6 +7,7 @@
 
 #include "analysis/base/each.h"
 #include "analysis/base/format.h"
+#include "sim/common/say.h"
 #include "sim/fit/titles.h"
 
 enum { LONGEST_TITLE = 80 };
@@ -87,6 +88,44 @@ static void warn_of_one_direction(const sim_columns *columns, sim_fit_texts *tex
                              : "name the columns of both, each with --column bytes=TITLE");
 }
 
+static void warn_of_untimed_bytes(const sim_source *source, sim_fit_texts *texts)
+{
+    double bytes = source->untimed_bytes;
+    ANALYSIS_EACH_IN(const sim_column, column, source->columns->all)
+        bytes += column->bytes;
+    if (source->untimed_bytes > 0.02 * bytes)
+        sim_fit_warn(texts, "sessions without a duration (first in line %" G_GINT64_FORMAT ") were "
+                     "left out, although they have %.0f %% of all bytes: export finer durations, "
+                     "or add a throughput series with a second --from",
+                     source->tally.first_line[SIM_SKIP_NO_DURATION],
+                     100 * source->untimed_bytes / bytes);
+}
+
+static const char *option_for_column(const sim_columns *columns, sim_role role, int i)
+{
+    const char *title = sim_fit_title_text(sim_column_at(columns, i)->title, LONGEST_TITLE);
+    return sim_cli_quote(analysis_print("%s=%s", sim_role_name(role), title));
+}
+
+static void warn_of_intervals(const sim_columns *columns, sim_fit_texts *texts)
+{
+    sim_fit_warn(texts, "the rows are equally long and follow each other, like the intervals of a "
+                 "series. If they are, the throughput is right, but the number and the rates of "
+                 "sessions are false: add --column %s",
+                 option_for_column(columns, SIM_ROLE_TIME, columns->first[SIM_ROLE_START]));
+}
+
+static void warn_of_unused_name(const sim_source *source, sim_fit_texts *texts)
+{
+    const char *title = sim_fit_title_text(
+        sim_column_at(source->columns, source->unused_name)->title, LONGEST_TITLE);
+    sim_fit_warn(texts, "each value of `%s` has rows at regular times of its own, but all rows "
+                 "were read as one series. If the column names different series, the demand may "
+                 "be %.0f times as high: add --column %s. Otherwise add --repeats average", title,
+                 source->mixed_series,
+                 option_for_column(source->columns, SIM_ROLE_NAME, source->unused_name));
+}
+
 static bool has_table_row(const GArray *rows, guint n, const sim_fit_row *row)
 {
     for (guint i = 0; i < n; i++) {
@@ -114,8 +153,17 @@ void sim_columns_report(const sim_source *source, sim_fit_texts *texts)
         if (!column->holds_series && !has_table_row(texts->rows, earlier, &row))
             g_array_append_val(texts->rows, row);
     }
-    if (columns->has_sessions)
+    if (columns->has_sessions) {
         warn_of_one_direction(columns, texts);
+        warn_of_untimed_bytes(source, texts);
+    }
+    if (source->has_intervals)
+        warn_of_intervals(columns, texts);
+    if (source->has_false_time_unit)
+        sim_fit_warn(texts, "the times were read as Unix seconds, since they have that size, "
+                     "although their title says milliseconds. If it is right, add --unit ms");
+    if (source->unused_name >= 0)
+        warn_of_unused_name(source, texts);
 }
 
 /* Only the share of the first column is stored with a session, so the others get a value only if

@@ -63,6 +63,7 @@ typedef enum header_method { BY_TITLES, BY_NUMBERS, BY_VALUES, HEADER_METHODS } 
 typedef struct header_search {
     sim_delimited *text;
     GArray *named;
+    bool is_only_file;
 } header_search;
 
 const char *sim_role_name(sim_role role)
@@ -147,8 +148,9 @@ static sim_role role_of_title(const char *title)
         if (role == SIM_ROLE_START || role == SIM_ROLE_END || role == SIM_ROLE_TIME)
             rest[strcspn(rest, "([")] = '\0';
         g_autofree char *fewer = letters_of_title(rest);
+        /* Traffic has no unit of time, so "value_min" is a minimum. */
         if (suggests_role(letters, role) ||
-            (strcmp(fewer, letters) != 0 && suggests_role(fewer, role)))
+            (role != SIM_ROLE_RATE && strcmp(fewer, letters) != 0 && suggests_role(fewer, role)))
             return role;
     }
     return SIM_ROLE_NONE;
@@ -167,16 +169,16 @@ static double unit_of_column(const sim_column *column)
     return unit > 0 ? unit : g_regex_match_simple(defined, column->title, G_REGEX_CASELESS, 0);
 }
 
-static bool names_column(const sim_named_column *named, const sim_column *column, guint i,
-                         bool by_number)
+static bool names_column(const header_search *search, const sim_named_column *named,
+                         const sim_column *column, guint i, bool by_number)
 {
     guint64 number;
     const bool is_number = g_ascii_string_to_unsigned(named->title, 10, 1, G_MAXINT, &number, NULL);
     if (by_number && is_number)
         return number == i + 1;
-    /* Only series have numbers as titles. A row of data must not be taken for the header. */
+    /* Only series have numbers as titles. Among several files, the number may be for another. */
     if (is_number && named->role < SIM_ROLE_RATE)
-        return false;
+        return search->is_only_file && number == i + 1;
     /* A pattern for series does not take the time away. */
     return sim_named_column_matches(named, column->title) &&
            !(named->role >= SIM_ROLE_RATE && strchr(named->title, '*') &&
@@ -184,13 +186,13 @@ static bool names_column(const sim_named_column *named, const sim_column *column
 }
 
 /* A role that the user gives to a column is taken from those that were recognised. */
-static void apply_named_columns(sim_columns *columns, GArray *named, bool by_number)
+static void apply_named_columns(sim_columns *columns, const header_search *search, bool by_number)
 {
     bool is_taken[SIM_ROLES] = {false};
     for (guint i = 0; i < columns->all->len; i++) {
         sim_column *column = sim_column_at(columns, (int)i);
-        ANALYSIS_EACH_IN(const sim_named_column, name, named)
-            if (names_column(name, column, i, by_number)) {
+        ANALYSIS_EACH_IN(const sim_named_column, name, search->named)
+            if (names_column(search, name, column, i, by_number)) {
                 /* A known direction is kept, since its gigawords belong to it. */
                 if (name->role != SIM_ROLE_BYTES || !sim_role_counts_bytes(column->role))
                     column->role = name->role;
@@ -255,14 +257,15 @@ static sim_columns *columns_of_row(const header_search *search, const sim_row *r
     }
     mark_date_column(columns, SIM_ROLE_START, SIM_ROLE_DATE);
     mark_date_column(columns, SIM_ROLE_END, SIM_ROLE_END_DATE);
-    apply_named_columns(columns, search->named, by_number);
+    apply_named_columns(columns, search, by_number);
     sim_columns_index(columns);
     return columns;
 }
 
 /* ---- the header ----------------------------------------------------------------------------- */
 
-/* Does the row have a time or a duration where these columns expect one? */
+/* Does the row have a time or a duration where these columns expect one? If that cell ends with
+ * another separator, the tabs or blanks between the cells are only padding. */
 static bool is_data_row(const sim_columns *columns, const sim_row *row)
 {
     static const sim_role timed[] = {SIM_ROLE_START, SIM_ROLE_END, SIM_ROLE_TIME,
@@ -272,6 +275,7 @@ static bool is_data_row(const sim_columns *columns, const sim_row *row)
         double seconds;
         const char *cell = sim_row_text(row, columns->first[timed[i]]);
         if (sim_cell_time(&notation, cell, 0, &seconds) != SIM_CELL_EMPTY &&
+            !strchr(";,|", cell[strlen(cell) - 1]) &&
             (notation.has_clock || g_ascii_isdigit(*cell)))
             return true;
     }
@@ -366,7 +370,7 @@ static sim_columns *search_header(const header_search *search, char separator, b
 }
 
 /* Under a wrong separator a quotation mark may seem open, so errors count only if all fail. Numbers
- * of columns apply only to a file whose titles are not recognised. */
+ * of series apply only to a file whose titles are not recognised. */
 static sim_columns *try_separators(const header_search *search, GError **error)
 {
     g_autoptr(GError) first_error = NULL;
@@ -380,8 +384,8 @@ static sim_columns *try_separators(const header_search *search, GError **error)
             if (columns) {
                 for (guint i = 0; i < columns->all->len; i++)
                     ANALYSIS_EACH_IN(sim_named_column, name, search->named)
-                        name->found |= names_column(name, sim_column_at(columns, (int)i), i,
-                                                    by_number);
+                        name->found |= names_column(search, name, sim_column_at(columns, (int)i),
+                                                    i, by_number);
                 return columns;
             }
             if (!first_error && *separator == ',')
@@ -393,12 +397,14 @@ static sim_columns *try_separators(const header_search *search, GError **error)
         sim_delimited_fail(search->text, 0, error, "found no known column titles with rows of data "
                            "below them. Name the columns by title or number: for sessions, "
                            "--column start=1 --column duration=2 --column bytes=3; for "
-                           "throughput over time, --column time=1");
+                           "throughput over time, --column time=1. Plain numbers also need their "
+                           "units, as in --unit s --unit B, or --unit bit/s");
     return NULL;
 }
 
-sim_columns *sim_columns_find(sim_delimited *text, GArray *named, GError **error)
+sim_columns *sim_columns_find(sim_delimited *text, GArray *named, bool is_only_file,
+                              GError **error)
 {
-    const header_search search = {.text = text, .named = named};
+    const header_search search = {.text = text, .named = named, .is_only_file = is_only_file};
     return try_separators(&search, error);
 }

@@ -36,7 +36,8 @@ const char *sim_columns_titles(const sim_columns *columns);
 void sim_columns_index(sim_columns *columns);
 
 /* named: sim_named_column, whose `found` is set. Returns NULL with *error. */
-sim_columns *sim_columns_find(sim_delimited *text, GArray *named, GError **error);
+sim_columns *sim_columns_find(sim_delimited *text, GArray *named, bool is_only_file,
+                              GError **error);
 void sim_columns_free(sim_columns *columns);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(sim_columns, sim_columns_free)
 

@@ -44,7 +44,8 @@ static bool fail_without_traffic(const demand_fit *fit, sim_period span,
 {
     g_autofree char *text = sim_period_text(span, clock);
     if (!has_given_hour(fit))
-        return sim_fit_fail(error, "new: the measurements (%s) show no traffic", text);
+        return sim_fit_fail(error, "new: the measurements (%s) show no traffic, or less than "
+                            "1 bit/s", text);
     return sim_fit_fail(error, "--hour: the measurements (%s) show no traffic in that hour", text);
 }
 
@@ -77,9 +78,11 @@ static void report_series_peak(const demand_fit *fit)
 
 static void report_series_level(const demand_fit *fit)
 {
-    bool has_directions = false;
-    ANALYSIS_EACH(const sim_throughput, series, fit->data->series->counted)
+    bool has_directions = false, has_volumes = false;
+    ANALYSIS_EACH(const sim_throughput, series, fit->data->series->counted) {
         has_directions |= series->directions && !(series->doubts >> SIM_DOUBT_ONE_DIRECTION & 1);
+        has_volumes |= series->dimension == SIM_DIMENSION_VOLUME;
+    }
     const sim_fitted_demand *demand = fit->demand;
     const guint n = fit->data->series->counted->len;
     sim_fit_report(fit->texts, "throughput", "%s%s%s", sim_fit_rate_text(demand->bps),
@@ -94,6 +97,9 @@ static void report_series_level(const demand_fit *fit)
     if (demand->gateways > 0)
         sim_fit_report(fit->texts, "", "%u gateways at one site (see --series)", demand->gateways);
     report_series_peak(fit);
+    if (has_volumes && demand->bps < 1000)
+        sim_fit_warn(fit->texts, "the volumes amount to only %s, so their unit is probably wrong, "
+                     "or they are rates", sim_fit_rate_text(demand->bps));
 }
 
 static bool group_series(demand_fit *fit, GError **error)

@@ -88,7 +88,7 @@ static double covered_share(const sim_throughput *series, const sim_throughputs 
     const double inside_s = fmin(period.start_s + period.length_s, all->last_s + series->step_s) -
                             fmax(period.start_s, all->first_s);
     const double covered_s = sim_series_in_period(all, series, period, SIM_SPIKES_ALL).covered_s;
-    return inside_s > series->step_s && !series->is_irregular ? covered_s / inside_s : 1;
+    return inside_s >= series->step_s && !series->is_irregular ? covered_s / inside_s : 1;
 }
 
 static bool is_replaced_within(const sim_throughput *series, sim_period period)

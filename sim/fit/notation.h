@@ -22,12 +22,16 @@ typedef struct sim_convention {
     int64_t doubt_line;
 } sim_convention;
 
+/* What the hyphen in "2026-03-04 04:00-05:00" means. */
+typedef enum sim_hyphen { SIM_HYPHEN_UNKNOWN, SIM_HYPHEN_RANGE, SIM_HYPHEN_OFFSET } sim_hyphen;
+
 typedef struct sim_notation {
     sim_convention decimal;     /* '.' or ',' */
     sim_convention date_order;  /* the field that comes first: 'd', 'm' or 'y' */
     sim_stated_unit units[SIM_DIMENSIONS];
     GTimeZone *zone;            /* of times without an offset, borrowed; NULL means UTC */
     char separator;
+    sim_hyphen hyphen;
     int64_t line;               /* the line that is being read */
     bool has_serial_dates;      /* Numeric times count days since 1900, as in spreadsheets. */
     bool has_offset;            /* A time was in Unix seconds or had an offset from UTC. */
@@ -36,6 +40,12 @@ typedef struct sim_notation {
     bool lacks_date;            /* A time was only a time of day. */
     bool is_relative;           /* A time was a number that counts from the start of the file. */
 } sim_notation;
+
+/* Was a cell read provisionally, so that its row must be read again? */
+static inline bool sim_notation_has_doubt(const sim_notation *notation)
+{
+    return *notation->date_order.doubt || *notation->decimal.doubt;
+}
 
 /* Notes that a cell was read without knowing the convention. */
 static inline void sim_convention_doubt(const sim_notation *notation, sim_convention *convention,

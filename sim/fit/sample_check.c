@@ -113,17 +113,20 @@ static bool reaches_32_bits(const sim_throughput *series, sample_trend trend)
 }
 
 /* A counter only rises, except when it is reset or wraps. The volumes of real traffic do so for
- * some hours at most, since they fall every night. */
+ * some hours at most, since they fall every night. A sum of counters falls only a little when one of
+ * them is reset, so over a day the size of the falls does not matter. */
 static void recognise_counter(sim_throughput *series, sample_trend trend)
 {
     const sim_sample *s = pending_samples(series);
     const guint most_falls = trend.rises / (reaches_32_bits(series, trend) ? 3 : 20);
+    const bool is_short = s[series->pending->len - 1].time_s - s[0].time_s < 20 * SIM_HOUR_S;
     series->is_counter = series->role == SIM_ROLE_COUNTER;
     if (series->dimension != SIM_DIMENSION_VOLUME || series->role == SIM_ROLE_VOLUME ||
-        series->is_counter || trend.rises < 5 || trend.falls > MIN(trend.resets, most_falls))
+        series->is_counter || trend.rises < 5 || trend.falls > most_falls ||
+        trend.falls > trend.resets + (is_short ? 0 : trend.rises / 20))
         return;
     series->is_counter = true;
-    if (s[series->pending->len - 1].time_s - s[0].time_s < 20 * SIM_HOUR_S)
+    if (is_short)
         sim_series_doubt(series, SIM_DOUBT_SHORT_COUNTER);
 }
 
@@ -332,6 +335,7 @@ static void prepare_pending_samples(sim_throughputs *all, sim_throughput *series
         recognise_counter(series, trend);
     series->rises += trend.rises;
     series->falls += trend.falls;
+    series->resets += trend.resets;
     if (!series->is_counter && reaches_32_bits(series, trend) && trend.wraps > 0)
         sim_series_doubt(series, SIM_DOUBT_WRAPPED);
 }

@@ -43,6 +43,7 @@ typedef enum sim_doubt {
     SIM_DOUBT_TOTAL_BELOW_PARTS,
     SIM_DOUBT_TOTAL_ABOVE_PARTS,
     SIM_DOUBT_UNLIKE_OTHERS,
+    SIM_DOUBT_BESIDE_PLAIN,
     SIM_DOUBT_STATISTIC,
     SIM_DOUBT_TOTAL_WITHOUT_PARTS,
     SIM_DOUBT_SUM,
@@ -86,6 +87,7 @@ typedef struct sim_throughput {
     GHashTable *days;           /* day since 1970 -> the summaries of its quarters */
     GArray *spikes;             /* sim_spike; may be NULL */
     int64_t samples, rises, falls;
+    int64_t resets;             /* falls to below half */
     double earliest_s, latest_s, step_s;
     double lowest_bps, highest_bps, level_bps;  /* of all samples but spikes; level: their mean */
     bool is_negative, is_counter, is_irregular;

@@ -59,21 +59,35 @@ static void leave_out_never_positive(sim_throughputs *all)
     list_counted_series(all);
 }
 
+/* A counter that is read as volumes multiplies the demand, so a slight sign of one is enough: the
+ * values rarely fall, or they fall only as a reset does, and less often than they rise. */
+static bool volumes_resemble_counter(const sim_throughput *series)
+{
+    if (series->role == SIM_ROLE_VOLUME || series->rises < 2)
+        return false;
+    return 5 * series->falls <= series->rises ||
+           (series->falls == series->resets && 2 * series->falls <= series->rises);
+}
+
+static bool rates_resemble_counter(const sim_throughput *series, bool all_rise)
+{
+    return series->samples >= FEWEST_TO_JUDGE && !sim_series_is_confirmed(series) &&
+           series->rises > 0 && series->falls <= series->rises / 20 &&
+           (all_rise || series->rises >= FEWEST_TO_JUDGE);
+}
+
 static void doubt_odd_values(const sim_throughputs *all)
 {
     bool all_rise = true;
     ANALYSIS_EACH(const sim_throughput, series, all->counted)
         all_rise &= series->falls <= series->rises / 100;
     ANALYSIS_EACH(sim_throughput, series, all->counted) {
-        if (series->samples < FEWEST_TO_JUDGE || sim_series_is_confirmed(series))
-            continue;
-        /* Volumes that fall so rarely may be a counter with several resets. */
-        const int64_t most_falls = series->rises /
-                                   (series->dimension == SIM_DIMENSION_VOLUME ? 5 : 100);
-        if (sim_series_is_constant(series))
+        if (series->samples >= FEWEST_TO_JUDGE && !sim_series_is_confirmed(series) &&
+            sim_series_is_constant(series))
             sim_series_doubt(series, SIM_DOUBT_CONSTANT);
-        else if (!series->is_counter && series->rises > 0 && series->falls <= most_falls &&
-                 (all_rise || series->rises >= FEWEST_TO_JUDGE))
+        else if (!series->is_counter && (series->dimension == SIM_DIMENSION_VOLUME
+                                             ? volumes_resemble_counter(series)
+                                             : rates_resemble_counter(series, all_rise)))
             sim_series_doubt(series, SIM_DOUBT_ONLY_RISES);
     }
 }
@@ -187,6 +201,8 @@ static void compare_traffic_titles(sim_throughputs *all)
         any_unit |= series->origin == SIM_UNIT_FROM_FILE;
     }
     ANALYSIS_EACH(sim_throughput, series, all->counted) {
+        if (series->may_be_other_quantity && any_direction && !series->directions)
+            leave_out_in_doubt(series, "ignored: not traffic", SIM_DOUBT_TITLE_OF_NO_TRAFFIC);
         if (has_own_rate_unit(series) || series->directions || sim_series_is_chosen(series) ||
             sim_title_has(series->name, SIM_TITLE_TRAFFIC) || !is_witness(series) ||
             sim_title_has(series->name, SIM_TITLE_ADDRESS))
@@ -260,6 +276,30 @@ static void doubt_unrelated_columns(const sim_throughputs *all, const sim_probes
         sim_series_doubt(unrelated->pdata[i], SIM_DOUBT_UNLIKE_OTHERS);
 }
 
+/* Does the title of the series' column consist only of words for traffic, a direction and a unit? */
+static bool has_plain_column(const sim_throughput *series)
+{
+    const char *labels_end = series->has_labels ? strrchr(series->gateway, '"') : NULL;
+    const char *column = labels_end ? labels_end + 1 : series->gateway;
+    g_autofree char *words = sim_title_plain_words(g_strdup(column));
+    g_autofree char *key = sim_title_key(words, column);
+    return !*key;
+}
+
+/* Beside a column such as "throughput", one such as "forecast" is hardly another site. */
+static void doubt_columns_beside_plain(const sim_throughputs *all)
+{
+    g_autoptr(GHashTable) files = g_hash_table_new(NULL, NULL);
+    ANALYSIS_EACH(const sim_throughput, series, all->counted)
+        if (has_plain_column(series))
+            g_hash_table_add(files, GINT_TO_POINTER(series->file));
+    ANALYSIS_EACH(sim_throughput, series, all->counted)
+        if (g_hash_table_contains(files, GINT_TO_POINTER(series->file)) &&
+            !has_plain_column(series) && !sim_series_is_chosen(series) &&
+            !(series->doubts >> SIM_DOUBT_UNLIKE_OTHERS & 1))
+            sim_series_doubt(series, SIM_DOUBT_BESIDE_PLAIN);
+}
+
 /* ---- all together --------------------------------------------------------------------------- */
 
 static bool fail_without_series(const sim_throughputs *all, GError **error)
@@ -297,6 +337,7 @@ bool sim_series_check(sim_throughputs *all, GError **error)
     sim_totals_leave_out_sums(all->counted, probes);
     list_counted_series(all);
     doubt_unrelated_columns(all, probes);
+    doubt_columns_beside_plain(all);
     doubt_odd_values(all);
     sim_directions_check(all->counted);
     ANALYSIS_EACH(const sim_throughput, series, all->counted) {

@@ -21,7 +21,8 @@ static const struct {
         "left out for lack of a unit", "If it is traffic, add --unit. If not, add", "ignore"},
     [SIM_DOUBT_VOLUME_BESIDE_RATES] = {
         "left out, since the other series are rates and this is a volume",
-        "If it is further traffic, add", "traffic"},
+        "To count it instead of them, add --column rate=TITLE. If it is further traffic, add",
+        "traffic"},
     [SIM_DOUBT_TITLE_OF_NO_TRAFFIC] = {
         "left out, since other titles speak of traffic and this one does not",
         "If it is traffic, add", "traffic"},
@@ -43,6 +44,9 @@ static const struct {
     [SIM_DOUBT_UNLIKE_OTHERS] = {
         "counted, but unlike the other series, so it may not be traffic",
         "If it is not, add", "ignore"},
+    [SIM_DOUBT_BESIDE_PLAIN] = {
+        "counted, although another column is simply called the traffic, so this one may be a part "
+        "of it, or derived from it", "If it is, add", "ignore"},
     [SIM_DOUBT_STATISTIC] = {
         "counted, although the title may mean a maximum, a limit or another quantity",
         "If it does, add", "ignore"},
@@ -75,7 +79,7 @@ static const struct {
         "read as a counter, since the values only rise, but over less than a day",
         "If each value is the volume of one interval, add", "volume"},
     [SIM_DOUBT_ONLY_RISES] = {
-        "the values hardly ever fall, like those of a counter, but were not read as one",
+        "the values rarely fall, like those of a counter, but were not read as one",
         "If it is one, state a volume with --unit, such as B, and add", "counter"},
     [SIM_DOUBT_WRAPPED] = {
         "the volumes pile up below 2^32 bytes and never exceed it, so 32-bit counters have "

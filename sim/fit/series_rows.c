@@ -7,6 +7,7 @@
 
 #include "analysis/base/each.h"
 #include "sim/common/say.h"
+#include "sim/fit/name_columns.h"
 #include "sim/fit/numbers.h"
 #include "sim/fit/sample_check.h"
 #include "sim/fit/series_cells.h"
@@ -268,59 +269,17 @@ static void keep_series_row(void *state, GError **error)
 
 /* ---- questions to the user ------------------------------------------------------------------ */
 
-/* Reads the rows of a conflict again. Returns for each column whether they differ in it; g_free. */
-static bool *columns_that_differ(const series_reader *r, GPtrArray *first_cells)
-{
-    const sim_conflict *conflict = &r->conflict;
-    const guint n = r->source->columns->all->len;
-    bool *differs = g_new0(bool, n);
-    g_autoptr(GError) ignored = NULL;
-    const sim_row *row;
-    sim_delimited_restart(r->source->text, r->source->columns->separator, &ignored);
-    for (guint seen = 0; seen < conflict->n_lines && !ignored &&
-                         (row = sim_delimited_next(r->source->text, &ignored));) {
-        if (row->line != conflict->lines[seen])
-            continue;
-        for (guint i = 0; i < n; i++) {
-            if (seen == 0)
-                g_ptr_array_add(first_cells, g_strdup(sim_row_text(row, (int)i)));
-            differs[i] |= strcmp(first_cells->pdata[i], sim_row_text(row, (int)i)) != 0;
-        }
-        seen++;
-    }
-    return differs;
-}
-
-/* Proposes the columns of text that tell the rows apart, or else the first column of whole numbers
- * that does, provided that it is not the only column of values. */
-static void propose_name_columns(const series_reader *r, GString *out)
-{
-    g_autoptr(GPtrArray) cells = g_ptr_array_new_with_free_func(g_free);
-    g_autofree bool *differs = columns_that_differ(r, cells);
-    for (int by_number = 0; by_number <= 1 && out->len == 0 && r->values->len > 1; by_number++)
-        ANALYSIS_EACH_IN(const value_column, column, r->values) {
-            if (!differs[column->index])
-                continue;
-            const char *cell = cells->pdata[column->index];
-            const bool is_id = out->len == 0 && !cell[strspn(cell, "0123456789")] &&
-                               sim_title_traffic_unit(column->title).size == 0;
-            g_autofree char *option = g_strconcat("name=", column->title, NULL);
-            if (by_number ? is_id : !g_ascii_isdigit(*cell) || is_text_cell(cell))
-                g_string_append_printf(out, " --column %s", sim_cli_quote(option));
-        }
-}
-
 static bool ask_about_conflict(const series_reader *r, GError **error)
 {
     const sim_conflict *conflict = &r->conflict;
-    g_autoptr(GString) names = g_string_new(NULL);
-    propose_name_columns(r, names);
+    g_autofree char *names = sim_name_columns_propose(r->source, conflict);
     return sim_delimited_fail(
         r->source->text, conflict->lines[1], error, "`%s` has several values for one time, here "
         "and in line %u. If they belong to different series, add%s. Otherwise add --repeats add "
-        "if they are parts of the traffic, or --repeats average if they measure the same",
+        "if they are parts of the traffic, or --repeats average if they measure the same. If "
+        "each row is a session, name its start, end and bytes with --column",
         conflict->series->name, conflict->lines[0],
-        names->len > 0 ? names->str : " --column name=TITLE for each column that tells them apart");
+        *names ? names : " --column name=TITLE for each column that tells them apart");
 }
 
 /* Saves the user a round of errors if the next one would ask for a unit. */
@@ -348,8 +307,11 @@ bool sim_throughputs_read(sim_throughputs *all, sim_source *source, GError **err
         check_series_block(&r, error);
     if (!*error && r.conflict.series)
         ask_about_conflict(&r, error);
+    const sim_repeats repeats = source->request->repeats;
     if (*error)
         also_ask_for_unit(&r, *error);
+    else if (repeats == SIM_REPEATS_AUTO || (repeats == SIM_REPEATS_ADD && all->repeated == 0))
+        sim_name_columns_find_unused(source);
     if (r.values) {
         ANALYSIS_EACH_IN(value_column, column, r.values)
             g_free(column->title);

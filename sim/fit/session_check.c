@@ -20,8 +20,8 @@ static int by_session_identity(const void *a, const void *b)
     const sim_measured_session *x = a, *y = b;
     return x->id != y->id ? (x->id < y->id ? -1 : 1)
          : x->start_s != y->start_s ? (x->start_s < y->start_s ? -1 : 1)
-         : x->duration_s != y->duration_s ? (x->duration_s > y->duration_s ? -1 : 1)
-         : (x->bytes < y->bytes) - (x->bytes > y->bytes);
+         : x->packed_duration != y->packed_duration ? y->packed_duration - x->packed_duration
+         : y->packed_bytes - x->packed_bytes;
 }
 
 /* A log of interim updates gives the start as the time of the record minus the duration, which
@@ -32,7 +32,7 @@ static bool have_same_start(const sim_measured_session *earlier, const sim_measu
     const uint32_t delay_s = later->start_s - earlier->start_s;
     return later->id == earlier->id &&
            (delay_s == 0 || (later->id != 0 && delay_s <= MOST_DELAY_S &&
-                             (float)delay_s < earlier->duration_s / 2));
+                             (float)delay_s < sim_session_duration(earlier) / 2));
 }
 
 /* Describes the pairs of rows with the same start, different durations and no session id. */
@@ -46,9 +46,10 @@ typedef struct snapshot_signs {
 static void add_snapshot_signs(snapshot_signs *signs, const sim_measured_session *a,
                                const sim_measured_session *b)
 {
-    const float step_s = fabsf(a->duration_s - b->duration_s);
+    const float step_s = fabsf(sim_session_duration(a) - sim_session_duration(b));
     signs->pairs++;
-    signs->growing += a->duration_s > b->duration_s ? a->bytes >= b->bytes : b->bytes >= a->bytes;
+    signs->growing += a->packed_duration > b->packed_duration
+        ? a->packed_bytes >= b->packed_bytes : b->packed_bytes >= a->packed_bytes;
     signs->periodic += step_s >= 10 && fabsf(step_s - signs->step_s) <= 2;
     signs->step_s = step_s;
 }
@@ -62,7 +63,7 @@ static void find_snapshot_signs(const sim_measured_sessions *sessions, snapshot_
         const sim_measured_session *s = sessions_in(sessions->parts[i]);
         for (guint k = 1; k < sessions->parts[i]->len; k++)
             if (!s[k].has_session_id && s[k].start_s - s[k - 1].start_s <= 2 &&
-                s[k].id == s[k - 1].id && s[k].duration_s != s[k - 1].duration_s &&
+                s[k].id == s[k - 1].id && s[k].packed_duration != s[k - 1].packed_duration &&
                 (s[k].id != 0 || s[k].start_s == s[k - 1].start_s))
                 add_snapshot_signs(s[k].id != 0 ? named : anonymous, &s[k - 1], &s[k]);
     }
@@ -72,8 +73,8 @@ static void find_snapshot_signs(const sim_measured_sessions *sessions, snapshot_
 static bool is_session_copy(const sim_measured_session *kept, const sim_measured_session *row,
                             bool has_snapshots)
 {
-    const bool is_equal = row->start_s == kept->start_s && row->duration_s == kept->duration_s &&
-                          row->bytes == kept->bytes;
+    const bool is_equal = row->start_s == kept->start_s && row->packed_bytes == kept->packed_bytes &&
+                          row->packed_duration == kept->packed_duration;
     return row->id != 0 && row->has_session_id == kept->has_session_id &&
            have_same_start(kept, row) && (row->has_session_id || has_snapshots || is_equal);
 }
@@ -85,7 +86,7 @@ static int64_t drop_copies_in(GArray *part, bool has_snapshots)
     for (guint k = 0; k < part->len; k++)
         if (n == 0 || !is_session_copy(&s[n - 1], &s[k], has_snapshots))
             s[n++] = s[k];
-        else if (s[k].duration_s > s[n - 1].duration_s)
+        else if (s[k].packed_duration > s[n - 1].packed_duration)
             s[n - 1] = s[k];
     const int64_t dropped = part->len - n;
     g_array_set_size(part, n);

@@ -29,7 +29,7 @@ static period_grid grid_of_sessions(const sim_measured_sessions *sessions, sim_p
     double n = 0, sum_s = 0;
     SIM_EACH_SESSION(session, sessions) {
         n++;
-        sum_s += session->duration_s;
+        sum_s += sim_session_duration(session);
     }
     const double length_s = fmax(fmax(span.length_s, sum_s / n), 1);
     period_grid grid = {.origin_s = span.start_s, .quarter_s = length_s / 4};
@@ -46,10 +46,10 @@ static double *byte_changes(const sim_measured_sessions *sessions, period_grid g
 {
     double *changes = g_new0(double, grid.quarters + 2);
     SIM_EACH_SESSION(session, sessions) {
-        const double per_quarter = session->bytes / (double)session->duration_s * grid.quarter_s;
+        const double quarters = sim_session_duration(session) / grid.quarter_s;
+        const double per_quarter = sim_session_bytes(session) / quarters;
         const double start = (session->start_s - grid.origin_s) / grid.quarter_s;
-        const double edges[] = {start, fmin(start + session->duration_s / grid.quarter_s,
-                                            (double)grid.quarters)};
+        const double edges[] = {start, fmin(start + quarters, (double)grid.quarters)};
         for (int i = 0; i < 2; i++) {
             const size_t quarter = (size_t)edges[i];
             const double late = edges[i] - (double)quarter, step = i ? -per_quarter : per_quarter;
@@ -92,11 +92,12 @@ bool sim_measured_sessions_hour(const sim_measured_sessions *sessions,
     const double age_of_file_s = from_s + length_s / 2 - span.start_s;
     double arrivals = 0, arriving_bps = 0, largest_bps = 0, bytes = 0, late_bytes = 0;
     SIM_EACH_SESSION(session, sessions) {
-        const double duration_s = session->duration_s, bps = 8 * session->bytes / duration_s;
+        const double duration_s = sim_session_duration(session);
+        const double own_bytes = sim_session_bytes(session), bps = 8 * own_bytes / duration_s;
         const double weight = (fmin(session->start_s + duration_s, from_s + length_s) -
                                fmax(session->start_s, from_s)) / length_s;
-        bytes += session->bytes;
-        late_bytes += session->bytes * fmax(1 - age_of_file_s / duration_s, 0);
+        bytes += own_bytes;
+        late_bytes += own_bytes * fmax(1 - age_of_file_s / duration_s, 0);
         if (weight <= 0)
             continue;
         sim_rate_histogram_add(&hour->rates, bps, weight);
@@ -107,7 +108,7 @@ bool sim_measured_sessions_hour(const sim_measured_sessions *sessions,
         largest_bps = fmax(largest_bps, bps * weight);
         hour->first_column_bps += bps * weight * session->first_share / SIM_SHARE_STEPS;
         hour->at_limit_bps += session->at_limit != SIM_AT_LIMIT_NOT ? bps * weight : 0;
-        hour->large_bps += session->bytes > 1e9 ? bps * weight : 0;
+        hour->large_bps += own_bytes > 1e9 ? bps * weight : 0;
     }
     if (hour->rates.all_bps < 1)
         return false;

@@ -19,6 +19,9 @@ typedef struct session_reader {
     bool is_open;
     double *bytes;              /* of each column in the current row */
     double snapshot_s;          /* the end of all sessions, if the file is a snapshot; or 0 */
+    sim_measured_session first;
+    int64_t intervals;          /* rows that are as long as the first, and in step with it */
+    bool has_later_interval;
     double share_error;         /* what the rounding of first_share has lost so far */
     guint first_in_part[SIM_SESSION_PARTS];     /* where the sessions of this file begin */
     int64_t *rows_with_sum;     /* for each column: in how many rows it is the sum of the others */
@@ -63,7 +66,7 @@ static sim_skip store_session_times(session_reader *r, double start_s, double du
     if (duration_s < 0 || duration_s > longest_session_s || start_s < 0)
         return SIM_SKIP_IMPOSSIBLE;
     r->session.start_s = (uint32_t)start_s;
-    r->session.duration_s = (float)duration_s;
+    sim_session_set_duration(&r->session, duration_s);
     return duration_s >= 1e-3 ? SIM_SKIP_NOT : r->is_open ? SIM_SKIP_NO_UPDATE
                                                           : SIM_SKIP_NO_DURATION;
 }
@@ -173,10 +176,8 @@ static sim_skip parse_session_bytes(session_reader *r, GError **error)
         sum += bytes;
         any = true;
     }
-    r->session.bytes = (float)sum;
-    return !any ? SIM_SKIP_NO_VALUE
-         : 8 * sum > fastest_session_bps * r->session.duration_s ? SIM_SKIP_IMPOSSIBLE
-                                                                 : SIM_SKIP_NOT;
+    sim_session_set_bytes(&r->session, sum);
+    return !any ? SIM_SKIP_NO_VALUE : sum > SIM_MOST_PACKED ? SIM_SKIP_IMPOSSIBLE : SIM_SKIP_NOT;
 }
 
 static sim_skip parse_session_row(void *state, const sim_row *row, GError **error)
@@ -184,15 +185,33 @@ static sim_skip parse_session_row(void *state, const sim_row *row, GError **erro
     session_reader *r = state;
     r->row = row;
     sim_skip why = r->snapshot_s > 0 ? parse_snapshot_times(r) : parse_session_times(r, error);
-    return why != SIM_SKIP_NOT ? why : parse_session_bytes(r, error);
+    if (why != SIM_SKIP_NOT && why != SIM_SKIP_NO_DURATION)
+        return why;
+    const sim_skip of_bytes = parse_session_bytes(r, error);
+    if (of_bytes != SIM_SKIP_NOT)
+        return why != SIM_SKIP_NOT ? why : of_bytes;
+    const double bytes = sim_session_bytes(&r->session);
+    if (why == SIM_SKIP_NO_DURATION) {
+        /* A row with an ambiguous cell is read again later. */
+        r->source->untimed_bytes += sim_notation_has_doubt(&r->source->notation) ? 0 : bytes;
+        return why;
+    }
+    return 8 * bytes > fastest_session_bps * sim_session_duration(&r->session)
+        ? SIM_SKIP_IMPOSSIBLE : SIM_SKIP_NOT;
 }
 
 /* FNV-1a. GLib's string hash collides too often on serial numbers. */
-static uint32_t hash_more(uint32_t hash, const void *bytes, size_t len)
+static uint64_t hash_more(uint64_t hash, const void *bytes, size_t len)
 {
     for (size_t i = 0; i < len; i++)
-        hash = (hash ^ ((const unsigned char *)bytes)[i]) * 16777619;
+        hash = (hash ^ ((const unsigned char *)bytes)[i]) * UINT64_C(0x100000001b3);
     return hash;
+}
+
+/* Returns the hash with high bits that depend on all of its bits. */
+static uint64_t mixed_hash(uint64_t hash)
+{
+    return (hash ^ hash >> 32) * UINT64_C(0x9e3779b97f4a7c15);
 }
 
 /* Sets the identity of the session, and returns the part to which it belongs. */
@@ -205,15 +224,16 @@ static guint identify_session(session_reader *r)
                                  session_cell(r, SIM_ROLE_GATEWAY)};
     const bool has_id = !sim_cell_is_empty(id);
     const bool is_anonymous = !has_id && sim_cell_is_empty(parts[1]) && sim_cell_is_empty(parts[2]);
-    uint32_t hash = 2166136261;
+    uint64_t hash = UINT64_C(0xcbf29ce484222325);
     /* The client's address is often missing from the first record of a session. */
     for (size_t i = 0; i < G_N_ELEMENTS(parts); i++)
         hash = has_id && i == 2 ? hash : hash_more(hash, parts[i], strlen(parts[i]) + 1);
     r->session.has_session_id = has_id;
-    r->session.id = (is_anonymous ? 0 : MAX(hash >> 11, 1)) & 0x1fffff;
+    r->session.id = is_anonymous ? 0 : MAX((uint32_t)(mixed_hash(hash) >> 26), 1);
     /* The rows of one user are spread over the parts by the hour of their start. */
     const uint32_t time = is_anonymous ? r->session.start_s : r->session.start_s / 3600;
-    return (has_id ? hash >> 5 : hash_more(hash, &time, sizeof time) >> 5) % SIM_SESSION_PARTS;
+    hash = has_id ? hash : hash_more(hash, &time, sizeof time);
+    return (guint)(mixed_hash(hash) >> 58) % SIM_SESSION_PARTS;
 }
 
 /* Notes where the counters of the row lie in relation to 2^32. */
@@ -244,7 +264,7 @@ static void note_counter_sizes(session_reader *r)
 static void note_column_bytes(session_reader *r)
 {
     const sim_columns *columns = r->source->columns;
-    const double all = r->session.bytes;
+    const double all = sim_session_bytes(&r->session);
     bool is_first = true;
     for (int i = 0; i < (int)columns->all->len; i++) {
         sim_column *column = sim_column_at(columns, i);
@@ -261,6 +281,18 @@ static void note_column_bytes(session_reader *r)
     }
 }
 
+/* Statistics of cells or gateways also have a start and an end in each row, but name no user. */
+static void note_interval(session_reader *r)
+{
+    const sim_measured_session *session = &r->session;
+    if (r->source->tally.rows[SIM_SKIP_NOT] == 1)
+        r->first = *session;
+    const double after_s = (double)session->start_s - r->first.start_s;
+    r->intervals += session->id == 0 && session->packed_duration == r->first.packed_duration &&
+                    fmod(after_s, sim_session_duration(session)) == 0;
+    r->has_later_interval |= after_s != 0;
+}
+
 static void keep_session_row(void *state, GError **error)
 {
     (void)error;
@@ -269,6 +301,7 @@ static void keep_session_row(void *state, GError **error)
     note_column_bytes(r);
     GArray *part = r->all->parts[identify_session(r)];
     g_array_append_val(part, r->session);
+    note_interval(r);
     r->all->open += r->is_open;
     const char *gateway = session_cell(r, SIM_ROLE_GATEWAY);
     if (g_hash_table_size(r->all->gateways) <= SIM_MOST_GATEWAYS && !sim_cell_is_empty(gateway) &&
@@ -323,9 +356,10 @@ static bool check_session_columns(const sim_source *source, bool is_snapshot, GE
         g_string_append(missing, "; its bytes (--column bytes=TITLE, once for each direction)");
     return missing->len == 0 ||
            sim_delimited_fail(source->text, c->header_line, error, "if each row is a session, name "
-                              "the columns with%s. If each row is a sample of throughput, add "
-                              "--column time=TITLE. The columns are %s", missing->str + 1,
-                              sim_columns_titles(c));
+                              "the columns with%s. If durations or bytes are plain numbers, also "
+                              "state their units, as in --unit s --unit B. If each row is a sample "
+                              "of throughput, add --column time=TITLE. The columns are %s",
+                              missing->str + 1, sim_columns_titles(c));
 }
 
 /* If one of three or more columns is the sum of the others, each session has exactly twice its
@@ -345,7 +379,7 @@ static void leave_out_summed_column(const session_reader *r)
     for (int i = 0; i < SIM_SESSION_PARTS; i++)
         for (guint k = r->first_in_part[i]; k < r->all->parts[i]->len; k++) {
             sim_measured_session *s = &g_array_index(r->all->parts[i], sim_measured_session, k);
-            s->bytes /= 2;
+            sim_session_set_bytes(s, sim_session_bytes(s) / 2);
             s->first_share = (uint8_t)MIN(2 * s->first_share, SIM_SHARE_STEPS);
         }
 }
@@ -371,5 +405,7 @@ bool sim_measured_sessions_read(sim_measured_sessions *sessions, sim_source *sou
     if (!sim_source_read(source, &reader, &r, error))
         return false;
     leave_out_summed_column(&r);
+    source->has_intervals = r.has_later_interval && !sim_columns_have(c, SIM_ROLE_DURATION) &&
+                            10 * r.intervals >= 9 * source->tally.rows[SIM_SKIP_NOT];
     return true;
 }

@@ -2,9 +2,9 @@
 
 #include "sim/fit/source.h"
 
-#include <math.h>
 #include <string.h>
 
+#include "sim/fit/time_column.h"
 #include "sim/fit/times.h"
 
 const char *sim_skip_text(sim_skip why)
@@ -33,57 +33,21 @@ int64_t sim_tally_rows_from(const sim_tally *tally, sim_skip first)
     return n;
 }
 
-/* Spreadsheets count days since 1900, which gives numbers from 32874 (1990) to 73051 (2100). The
- * seconds since midnight lie in that range too. If a unit other than days is stated, the numbers
- * are therefore taken for dates only if they are precise, and whole seconds when read as days. */
-static bool has_serial_dates(const sim_source *source)
-{
-    enum { ROWS = 100 };
-    const sim_columns *columns = source->columns;
-    const int column = columns->first[!columns->has_sessions ? SIM_ROLE_TIME
-                                      : sim_columns_have(columns, SIM_ROLE_START) ? SIM_ROLE_START
-                                                                                  : SIM_ROLE_END];
-    const double in_title = column >= 0 ? sim_column_at(columns, column)->unit : 0;
-    const double unit = in_title > 0 ? in_title : source->notation.units[SIM_DIMENSION_TIME].size;
-    int in_range = 0, others = 0;
-    size_t decimals = 0;
-    bool are_whole_seconds = true;
-    g_autoptr(GError) ignored = NULL;
-    const sim_row *row;
-    sim_delimited_restart(source->text, columns->separator, &ignored);
-    while (!ignored && in_range + others < ROWS &&
-           (row = sim_delimited_next(source->text, &ignored))) {
-        if (row->line <= columns->header_line)
-            continue;
-        g_autofree char *cell = g_strdelimit(g_strdup(sim_row_text(row, column)), ",", '.');
-        char *end;
-        const double days = g_ascii_strtod(cell, &end);
-        if (*end || !(days >= 32874 && days <= 73051)) {
-            others++;
-            continue;
-        }
-        in_range++;
-        decimals = MAX(decimals, strlen(cell) - MIN(strcspn(cell, ".") + 1, strlen(cell)));
-        are_whole_seconds &= fabs(remainder(days * 86400, 1)) < 0.02;
-    }
-    return in_range > others &&
-           (unit == 0 || unit == 86400 ? decimals > 0 : decimals >= 7 && are_whole_seconds);
-}
-
 sim_source *sim_source_open(const char *path, const sim_fit_request *request, GArray *named,
                             GError **error)
 {
     g_autoptr(sim_delimited) text = sim_delimited_open(path, error);
-    sim_columns *columns = text ? sim_columns_find(text, named, error) : NULL;
+    sim_columns *columns = text ? sim_columns_find(text, named, !request->files[1], error) : NULL;
     if (!columns)
         return NULL;
     sim_source *source = g_new(sim_source, 1);
     *source = (sim_source){
         .text = g_steal_pointer(&text), .columns = columns, .request = request, .named = named,
+        .unused_name = -1,
         .notation = {.decimal.value = request->decimal, .date_order.value = request->date_order,
                      .zone = request->zone, .separator = columns->separator}};
     memcpy(source->notation.units, request->units, sizeof request->units);
-    source->notation.has_serial_dates = has_serial_dates(source);
+    sim_time_column_inspect(source);
     return source;
 }
 
@@ -92,6 +56,21 @@ void sim_source_free(sim_source *source)
     sim_delimited_close(source->text);
     sim_columns_free(source->columns);
     g_free(source);
+}
+
+void sim_source_rewind(const sim_source *source)
+{
+    g_autoptr(GError) ignored = NULL;
+    sim_delimited_restart(source->text, source->columns->separator, &ignored);
+}
+
+const sim_row *sim_source_peek(const sim_source *source)
+{
+    g_autoptr(GError) ignored = NULL;
+    const sim_row *row = sim_delimited_next(source->text, &ignored);
+    while (row && row->line <= source->columns->header_line)
+        row = sim_delimited_next(source->text, &ignored);
+    return row;
 }
 
 sim_skip sim_source_unread(sim_source *source, const char *cell, sim_skip why)
@@ -111,7 +90,8 @@ sim_cell_state sim_source_time(sim_source *source, const sim_row *row, sim_role 
     const char *date = sim_row_text(row, columns->first[has_own_date ? SIM_ROLE_END_DATE
                                                                      : SIM_ROLE_DATE]);
     const char *cell = sim_row_text(row, columns->first[role]);
-    const double unit = sim_column_at(columns, columns->first[role])->unit;
+    const double unit = source->has_false_time_unit
+        ? 1 : sim_column_at(columns, columns->first[role])->unit;
     const size_t digits = strspn(cell, "0123456789");
     const bool is_hour = unit == 3600 && digits > 0 && !cell[digits];
     char whole[80];
@@ -187,7 +167,7 @@ static int64_t read_rows_from(sim_source *source, int64_t from, const sim_row_re
         notation->line = row->line;
         sim_skip why = row->n > source->columns->all->len ? SIM_SKIP_CELLS
                                                           : reader->parse(state, row, error);
-        if (*notation->date_order.doubt || *notation->decimal.doubt) {
+        if (sim_notation_has_doubt(notation)) {
             doubtful = doubtful ? doubtful : row->line;
             if (is_in_doubt(&notation->date_order) || is_in_doubt(&notation->decimal))
                 continue;

@@ -35,6 +35,11 @@ typedef struct sim_source {
     GArray *named;              /* sim_named_column, borrowed */
     sim_notation notation;
     sim_tally tally;
+    double untimed_bytes;       /* of the sessions that were skipped for lack of a duration */
+    bool has_intervals;         /* Its sessions look like the intervals of a series. */
+    bool has_false_time_unit;   /* Its title says milliseconds, but the times are Unix seconds. */
+    int unused_name;            /* a column that seems to name series, but was not used so; or -1 */
+    double mixed_series;        /* the number of series that this column tells apart, on average */
     bool is_snapshot;           /* It lists only the sessions that were open at some times. */
     char unread[48];            /* the first cell that could not be read */
 } sim_source;
@@ -53,6 +58,10 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(sim_source, sim_source_free)
 
 /* Reads all rows. False with *error, also if most of them are damaged. */
 bool sim_source_read(sim_source *source, const sim_row_reader *reader, void *state, GError **error);
+/* These look at the rows below the header without counting them. Errors end the rows, since
+ * sim_source_read reports them. */
+void sim_source_rewind(const sim_source *source);
+const sim_row *sim_source_peek(const sim_source *source);
 /* Reads the time in the first column with this role, with the date if that has its own column. */
 sim_cell_state sim_source_time(sim_source *source, const sim_row *row, sim_role role,
                                double *seconds);

@@ -18,7 +18,9 @@ typedef struct time_parts {
     char mark;                  /* behind the first field */
     char half;                  /* of the day: 'a', 'p' or 0 */
     bool has_clock, has_offset;
-    bool may_be_range;          /* "08:00-09:00" is a range, and not a time with an offset. */
+    sim_hyphen hyphen;
+    bool has_two_meanings;      /* A hyphen and a second time follow the time of day. */
+    double second_clock_s;
     double clock_s;
     int colons;                 /* in the time of day: 2 if it has seconds */
     int32_t offset_s;
@@ -94,8 +96,16 @@ static bool take_time_word(const char **at, time_parts *parts)
 
 static bool take_date_or_clock(const char **at, time_parts *parts)
 {
+    /* The hour may follow the day directly, as in 2026-03-0420:15, or the year after a colon. */
+    const size_t digits = strspn(*at, "0123456789");
+    const bool ends_date = digits == 4 && (*at)[4] == ':' && !parts->has_clock;
+    if (ends_date && parts->n_fields == 2 && parts->fields[0] > 31) {
+        parts->fields[parts->n_fields++] = ((*at)[0] - '0') * 10 + (*at)[1] - '0';
+        *at += 2;
+        return true;
+    }
     int64_t n = take_time_number(at);
-    if (**at == ':' && !parts->has_clock) {
+    if (**at == ':' && !parts->has_clock && !ends_date) {
         parts->has_clock = true;
         parts->colons = take_clock(at, n, &parts->clock_s);
         return n <= 24 && parts->colons > 0;
@@ -109,24 +119,27 @@ static bool take_date_or_clock(const char **at, time_parts *parts)
 }
 
 /* Does the second time of a range follow? Without blanks, a hyphen may also begin an offset from
- * UTC. It is a range then only if a time of the same form follows that is up to an hour later. */
-static bool is_end_of_range(const char *at, const time_parts *parts)
+ * UTC. If the other rows do not decide that, a time up to an hour later ends a range. */
+static bool is_end_of_range(const char *at, time_parts *parts)
 {
     if (!parts->has_clock)
         return false;
     if (g_str_has_prefix(at, " - ") || g_str_has_prefix(at, " to ") || *at == '~' ||
         g_str_has_prefix(at, "\u2013") || (*at == '/' && parts->n_fields > 0))
         return true;
-    if (*at++ != '-' || !g_ascii_isdigit(*at) || !parts->may_be_range)
+    if (*at++ != '-' || !g_ascii_isdigit(*at))
         return false;
-    double end_s;
     const int64_t hours = take_time_number(&at);
     if (hours > 1970 && (*at == '-' || *at == '/'))
         return true;
-    if (take_clock(&at, hours, &end_s) != parts->colons)
+    if (take_clock(&at, hours, &parts->second_clock_s) != parts->colons)
         return false;
-    const double length_s = fmod(end_s - parts->clock_s + DAY_S, DAY_S);
-    return hours > 14 || (length_s > 0 && length_s <= 3600);
+    parts->has_two_meanings = true;
+    if (hours > 14 || parts->colons == 2 || parts->n_fields == 0)
+        return true;
+    const double length_s = fmod(parts->second_clock_s - parts->clock_s + DAY_S, DAY_S);
+    return parts->hyphen == SIM_HYPHEN_RANGE ||
+           (parts->hyphen == SIM_HYPHEN_UNKNOWN && length_s > 0 && length_s <= 3600);
 }
 
 static bool split_time(const char *at, time_parts *parts)
@@ -206,9 +219,15 @@ double sim_local_to_utc(GTimeZone *zone, double seconds)
 
 static sim_cell_state written_time(sim_notation *notation, const char *cell, double *seconds)
 {
-    time_parts parts = {.may_be_range = !notation->has_offset && !strchr(cell, 'T')};
+    const char *t = strchr(cell, 'T');
+    const bool is_iso = t && g_ascii_isdigit(t[1]) && notation->hyphen == SIM_HYPHEN_UNKNOWN;
+    time_parts parts = {.hyphen = is_iso ? SIM_HYPHEN_OFFSET : notation->hyphen};
     if (!split_time(cell, &parts))
         return SIM_CELL_BAD;
+    /* A date without a year counts the days of its year, like a time from the start of a file. */
+    if (parts.has_clock && !parts.has_offset && parts.n_fields == (parts.month ? 1 : 2) &&
+        parts.fields[0] <= 31)
+        parts.fields[parts.n_fields++] = 1970;
     bool is_clock_only = parts.has_clock && parts.n_fields == 0;
     int64_t days = is_clock_only ? 0 : days_of_date(notation, &parts, cell);
     if (days < 0)
@@ -219,10 +238,19 @@ static sim_cell_state written_time(sim_notation *notation, const char *cell, dou
     if (parts.has_offset) {
         note_utc_offset(notation, parts.offset_s);
         *seconds -= parts.offset_s;
-    } else if (notation->zone && !is_clock_only) {
+    } else if (notation->zone && days > 365) {
         *seconds = sim_local_to_utc(notation->zone, *seconds);
     }
     return SIM_CELL_VALUE;
+}
+
+bool sim_cell_has_two_clocks(const char *cell, double clocks_s[2])
+{
+    time_parts parts = {.hyphen = SIM_HYPHEN_RANGE};
+    const bool is_read = split_time(cell, &parts);
+    clocks_s[0] = parts.clock_s;
+    clocks_s[1] = parts.second_clock_s;
+    return is_read && parts.has_two_meanings;
 }
 
 bool sim_cell_is_date_time(const char *cell)

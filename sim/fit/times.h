@@ -11,6 +11,9 @@
  * to 2^32. Of a range, such as "2026-03-04 20:00 - 21:00", it reads the beginning. */
 sim_cell_state sim_cell_time(sim_notation *notation, const char *cell, double unit,
                              double *seconds);
+/* Does the cell have a hyphen between two times of day, which may be a range, or a time and its
+ * offset from UTC? Sets both times. */
+bool sim_cell_has_two_clocks(const char *cell, double clocks_s[2]);
 /* Is this a date with a time of day, written as text? */
 bool sim_cell_is_date_time(const char *cell);
 /* Converts a local time, in seconds since 1970, to UTC. */

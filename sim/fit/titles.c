@@ -8,7 +8,7 @@
 
 /* A word also begins and ends where the case changes, as in ifHCInOctets. */
 #define WORD_START "(?:(?<![a-z0-9])|(?-i:(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])))"
-#define WORD_END "(?:(?![a-z0-9])|(?-i:(?<=[a-z])(?=[A-Z])))"
+#define WORD_END "(?:(?![a-z0-9])|(?-i:(?<=[a-z])(?=[A-Z])|(?<=x)(?=kB)))"
 #define WORDS(list) WORD_START "(" list ")" WORD_END
 
 #define IN_WORDS "in|in(?:bound|put|coming)|ingress"
@@ -122,7 +122,7 @@ unsigned sim_title_directions(const char *title)
 
 static bool is_title_border(char c)
 {
-    return strchr(" _-.,:()[]{}\"/", c) != NULL;
+    return strchr(" _-.,:()[]{}\"/\\", c) != NULL;
 }
 
 static bool is_case_change(const char *title, int at)
@@ -131,10 +131,12 @@ static bool is_case_change(const char *title, int at)
            (g_ascii_islower(title[at - 1]) || g_ascii_isdigit(title[at - 1]));
 }
 
-/* A single letter after a change of case is not taken for a unit, so rxkB/s is not read as B/s. */
+/* A single letter after a change of case is not taken for a unit, so linkB/s is not read as B/s.
+ * The prefix k changes no case, and is recognised only after rx and tx. */
 static bool may_start_unit(const char *title, int at)
 {
     return at == 0 || (is_title_border(title[at - 1]) && title[at - 1] != '/') ||
+           g_str_has_prefix(title + at - 1, "xkB") ||
            (is_case_change(title, at) && g_ascii_isalpha(title[at + 1]) &&
             g_ascii_strncasecmp(title + at, "Bps", 3) != 0);
 }

@@ -199,6 +199,19 @@ static double second_is_negative(int column, int seconds)
     return noisy(column, seconds) * (column == 1 ? -1 : 1);
 }
 
+Test(fit, derived_columns_do_not_become_sites_silently)
+{
+    day_gives("throughput,forecast", " Mb/s", noisy, plain, 300, "--column ignore=forecast");
+    day_gives("value_min,value_avg", " Mb/s", noisy, plain, 200, NULL);
+    day_gives("net in,net out,disk write", " Mb/s", noisy, plain, 300, "`disk write`");
+}
+
+Test(fit, units_within_titles)
+{
+    day_gives("rxkB/s,txkB/s", "", noisy, plain, 2.4, NULL);
+    day_gives("nic\\Bytes Sent/sec,nic\\Bytes Received/sec", "", noisy, plain, 0.0024, NULL);
+}
+
 Test(fit, constant_and_negative_series)
 {
     day_gives("Lyon,Link", " Mb/s", second_is_constant, plain, 1100, "never changes");
@@ -240,8 +253,16 @@ static double second_has_one_sample(int column, int seconds)
     return column == 1 && seconds != 20 * 3600 + 1800 ? NAN : noisy(column, seconds);
 }
 
+static double hourly_gap_of_second(int column, int seconds)
+{
+    return column == 1 && seconds / 3600 >= 18 && seconds / 3600 <= 22 ? NAN
+        : 100 * (column + 1) * fit_daily_curve(seconds);
+}
+
 Test(fit, gaps_and_coarse_samples)
 {
+    g_autofree char *with_gap = day_of("a,b", 3600, " Mb/s", hourly_gap_of_second);
+    gives(with_gap, plain, 275, "`b` has a gap");
     day_gives("Lyon,Nice", " Mb/s", first_lacks_evening, plain, 281,
               "`Lyon` has a gap, 2026-03-03 18:00 to 2026-03-03 23:00");
     day_gives("Lyon", " Mb/s", first_lacks_evening, plain, 88.5, "borders on a gap");
@@ -262,6 +283,45 @@ static double wrapping_counter(int column, int seconds)
 Test(fit, counters_are_differentiated)
 {
     day_gives("ifOctets", "", wrapping_counter, plain, 20, NULL);
+}
+
+/* This is the sum of that counter, without wraps, and one of 10 Mbit/s that is reset at noon. */
+static double partly_reset_counter(int column, int seconds)
+{
+    (void)column;
+    return 1e12 + 1.25e6 * (seconds + MAX(seconds - 20 * 3600, 0) + seconds % 43200);
+}
+
+static double often_reset_counter(int column, int seconds)
+{
+    (void)column;
+    return 3e8 * (seconds % 1200 / 300 + 1);
+}
+
+Test(fit, counters_are_not_taken_for_volumes_silently)
+{
+    day_gives("ifOctets", "", partly_reset_counter, plain, 30, NULL);
+    day_gives("Traffic (B)", "", often_reset_counter, plain, 20, "like those of a counter");
+    day_gives("Traffic (B)", "", often_reset_counter,
+              (sim_fit_request){COLUMNS(ROLE(TRAFFIC, "Traffic (B)"))}, 20, "a counter");
+    gives("time,Traffic (MB)\n1772496000,449\n1772499600,450\n1772503200,451\n", plain, 1,
+          "like those of a counter");
+}
+
+Test(fit, series_that_are_polled_in_turn_are_not_averaged_silently)
+{
+    g_autoptr(GString) text = g_string_new("item,time,Mbit/s\n");
+    for (int i = 0; i < 3 * 288; i++)
+        g_string_append_printf(text, "%d,%d,%.2f\n", 701 + i % 3, FIT_MIDNIGHT + 100 * i,
+                               noisy(i % 3, 100 * i));
+    gives(text->str, plain, 200, "3 times as high: add --column name=item");
+    gives(text->str, (sim_fit_request){COLUMNS(ROLE(NAME, "item"))}, 600, NULL);
+}
+
+Test(fit, all_columns_that_name_series_are_proposed_at_once)
+{
+    is_refused("time,switch,port,errors,bytes\n1772496000,1,1,0,5\n1772496000,1,2,7,6\n"
+               "1772496000,2,1,3,7\n", plain, "add --column name=switch --column name=port.");
 }
 
 Test(fit, several_rows_for_one_time)
@@ -334,6 +394,32 @@ Test(fit, parallel_flows_are_no_snapshots)
           "like repeated snapshots");
 }
 
+Test(fit, sessions_without_a_duration_are_not_lost_silently)
+{
+    g_autoptr(GString) text = day_of_sessions();
+    g_string_append_printf(text, "brief,%d,0,0,48e9\n", FIT_MIDNIGHT);
+    gives(text->str, plain, 40, "have 10 % of all bytes");
+}
+
+/* These sessions form 800 million pairs, of which a hash of 27 bits would confuse six. */
+Test(fit, sessions_that_begin_together_are_no_copies)
+{
+    g_autoptr(GString) text = g_string_new("user,start,duration_s,bytes\n");
+    for (unsigned i = 0; i < 40000; i++)
+        g_string_append_printf(text, "%x,%d,3600,450000\n", i * 2654435761u, FIT_MIDNIGHT);
+    g_autoptr(sim_fit_result) fit = fit_text(text->str, plain, &(GError *){NULL});
+    cr_assert(fit->demand->sessions == 40000);
+}
+
+Test(fit, intervals_are_not_taken_for_sessions_silently)
+{
+    g_autoptr(GString) text = g_string_new("start,end,MB\n");
+    for (int t = FIT_MIDNIGHT; t < FIT_MIDNIGHT + 86400; t += 900)
+        g_string_append_printf(text, "%d,%d,%d\n", t, t + 900, 1125 + t % 7);
+    gives(text->str, (sim_fit_request){COLUMNS(ROLE(BYTES, "MB"))}, 10, "--column time=start");
+    gives(text->str, (sim_fit_request){COLUMNS(ROLE(TIME, "1"))}, 10, NULL);
+}
+
 Test(fit, a_column_of_session_totals_is_found_by_its_values)
 {
     gives("start,duration_s,a (MB),b (MB),c (MB)\n1772496000,3600,50,400,450\n",
@@ -358,7 +444,8 @@ Test(fit, times_and_ranges)
         {"2026-03-13T08:00:00Z/2026-03-13T09:00:00Z", 8}, {"2026-03-13 08:00-05:00", 13},
         {"2026-03-13T04:00-05:00", 9}, {"2026-03-13 - 08:00", 8}, {"202603130800", 8},
         {"2026-03-13 08:00 UTC+2", 6}, {"2026-03-13 04:00:00-05:00", 9},
-        {"2026-03-13 04:00:00-05:00:00", 4}};
+        {"2026-03-13 04:00:00-05:00:00", 4}, {"2026-03-1308:00:00", 8},
+        {"13/Mar/2026:08:00:00 +0100", 7}};
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         sim_notation notation = {0};
         double seconds = 0;
@@ -366,6 +453,44 @@ Test(fit, times_and_ranges)
                      rows[i].text);
         cr_assert(seconds == FIT_MIDNIGHT + 10 * 86400 + rows[i].hour * 3600, "%s", rows[i].text);
     }
+}
+
+static void begins_at(const char *text, sim_fit_request request, double start_s)
+{
+    g_autoptr(GError) error = NULL;
+    g_autoptr(sim_fit_result) fit = fit_text(text, request, &error);
+    cr_assert_not_null(fit, "%s", error ? error->message : "");
+    cr_assert(fit->demand->busy_hour.start_s == start_s, "%.0f: %s",
+              fit->demand->busy_hour.start_s, text);
+}
+
+Test(fit, other_rows_tell_a_range_from_an_offset)
+{
+    begins_at("time,Mbit/s\n2026-03-03 04:00-05:00,9\n2026-03-03 05:00-06:00,1\n", plain,
+              FIT_MIDNIGHT + 4 * 3600);
+    begins_at("time,Mbit/s\n2026-03-03 04:00-05:00,9\n2026-03-03 05:00-05:00,1\n", plain,
+              FIT_MIDNIGHT + 9 * 3600);
+    begins_at("time,Mbit/s\n2026-03-03 02:00-04:00,9\n2026-03-03 04:00-06:00,1\n", plain,
+              FIT_MIDNIGHT + 2 * 3600);
+}
+
+Test(fit, dates_without_a_year_count_from_new_year)
+{
+    begins_at("time,Mbit/s\nJan 2 20:00,9\nJan 2 21:00,1\n", plain, 44 * 3600);
+    is_refused("time,Mbit/s\n02-08 20:00,9\n", plain, "--dates");
+}
+
+Test(fit, unix_seconds_under_a_title_in_milliseconds)
+{
+    static const char text[] = "Time [ms];\tMbit/s\n1772496000;\t9\n1772499600;\t1\n";
+    gives(text, plain, 9, "add --unit ms");
+    gives(text, (sim_fit_request){.units[SIM_DIMENSION_TIME] = {1e-3, "ms"}}, 5, "less than an");
+}
+
+Test(fit, columns_have_numbers_beside_known_titles)
+{
+    gives("inicio,duration_s,octetos\n1772496000,3600,450 MB\n",
+          (sim_fit_request){COLUMNS(ROLE(START, "1"), ROLE(BYTES, "3"))}, 1, "few sessions");
 }
 
 Test(fit, durations_with_days)

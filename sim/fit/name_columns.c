@@ -1,0 +1,207 @@
+/* See name_columns.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/fit/name_columns.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/each.h"
+#include "sim/common/say.h"
+#include "sim/fit/hour.h"
+#include "sim/fit/numbers.h"
+#include "sim/fit/titles.h"
+
+typedef enum name_kind { NAME_TEXT, NAME_NUMBER, NAME_NONE } name_kind;
+
+/* A name is a text or a whole number, in a column whose title does not suggest traffic. */
+static name_kind kind_of_name(const sim_column *column, const char *cell)
+{
+    if (!column->holds_series || column->is_named || column->role == SIM_ROLE_RATE ||
+        sim_title_traffic_unit(column->title).size > 0)
+        return NAME_NONE;
+    sim_notation notation = {0};
+    double value;
+    const char *unit;
+    if (sim_cell_number(&notation, cell, &value, &unit) == SIM_CELL_BAD)
+        return NAME_TEXT;
+    return cell[strspn(cell, "0123456789")] || sim_title_has(column->title, SIM_TITLE_TRAFFIC)
+        ? NAME_NONE : NAME_NUMBER;
+}
+
+/* ---- rows with the same time ---------------------------------------------------------------- */
+
+/* Returns the rows of a conflict, each as a GStrv with a cell for every column. */
+static GPtrArray *rows_of_conflict(const sim_source *source, const sim_conflict *conflict)
+{
+    GPtrArray *rows = g_ptr_array_new_with_free_func((GDestroyNotify)g_strfreev);
+    const guint n = source->columns->all->len;
+    sim_source_rewind(source);
+    for (const sim_row *row; rows->len < conflict->n_lines && (row = sim_source_peek(source));) {
+        if (row->line != conflict->lines[rows->len])
+            continue;
+        char **cells = g_new0(char *, n + 1);
+        for (guint i = 0; i < n; i++)
+            cells[i] = g_strdup(sim_row_text(row, (int)i));
+        g_ptr_array_add(rows, cells);
+    }
+    return rows;
+}
+
+/* Rows in one group are equal in the columns so far, and a group has the number of its first row.
+ * Divides the groups by a further column, and returns whether any was divided. */
+static bool divide_row_groups(const GPtrArray *rows, guint column, guint *groups)
+{
+    bool is_divided = false;
+    for (guint i = rows->len; i-- > 0;) {
+        const char *cell = ((char **)rows->pdata[i])[column];
+        guint first = groups[i];
+        while (groups[first] != groups[i] ||
+               strcmp(((char **)rows->pdata[first])[column], cell) != 0)
+            first++;
+        is_divided |= first != groups[i];
+        groups[i] = first;
+    }
+    return is_divided;
+}
+
+char *sim_name_columns_propose(const sim_source *source, const sim_conflict *conflict)
+{
+    g_autoptr(GPtrArray) rows = rows_of_conflict(source, conflict);
+    GString *options = g_string_new(NULL);
+    guint groups[SIM_MOST_CONFLICT_LINES] = {0}, left = 0;
+    ANALYSIS_EACH_IN(const sim_column, column, source->columns->all)
+        left += column->holds_series;
+    for (name_kind kind = NAME_TEXT; kind < NAME_NONE && rows->len > 0; kind++)
+        for (guint i = 0; i < source->columns->all->len && left > 1; i++) {
+            const sim_column *column = sim_column_at(source->columns, (int)i);
+            if (kind_of_name(column, ((char **)rows->pdata[0])[i]) != kind ||
+                !divide_row_groups(rows, i, groups))
+                continue;
+            g_autofree char *option = g_strconcat("name=", column->title, NULL);
+            g_string_append_printf(options, " --column %s", sim_cli_quote(option));
+            left--;
+        }
+    return g_string_free(options, FALSE);
+}
+
+/* ---- rows with times of their own ----------------------------------------------------------- */
+
+/* The rows that have the same labels and the same value in one further column. */
+typedef struct row_sequence {
+    double first_s, last_s;
+    double previous_s, gap_s;
+    double regular_s;           /* the sum of the gaps that are as long as the one before */
+} row_sequence;
+
+static void add_to_sequence(GHashTable *sequences, const char *key, double time_s)
+{
+    row_sequence *sequence = g_hash_table_lookup(sequences, key);
+    if (!sequence) {
+        sequence = g_new(row_sequence, 1);
+        *sequence = (row_sequence){.first_s = time_s, .last_s = time_s, .previous_s = time_s};
+        g_hash_table_insert(sequences, g_strdup(key), sequence);
+    }
+    const double gap_s = fabs(time_s - sequence->previous_s);
+    if (gap_s == 0)
+        return;
+    if (fabs(gap_s - sequence->gap_s) < 0.1 * gap_s)
+        sequence->regular_s += gap_s;
+    sequence->first_s = fmin(sequence->first_s, time_s);
+    sequence->last_s = fmax(sequence->last_s, time_s);
+    sequence->previous_s = time_s;
+    sequence->gap_s = gap_s;
+}
+
+/* Only the beginning of a large file is examined. */
+enum { MOST_CANDIDATES = 8, MOST_EXAMINED_ROWS = 200000, MOST_SEQUENCES = 5000 };
+
+typedef struct name_candidate {
+    int column;                 /* It is -1 for the labels alone. */
+    GHashTable *sequences;      /* the labels and the column's cell -> row_sequence */
+} name_candidate;
+
+static bool suggests_traffic(const sim_column *column)
+{
+    return column->holds_series &&
+           (column->role == SIM_ROLE_RATE || sim_title_has(column->title, SIM_TITLE_TRAFFIC) ||
+            sim_title_directions(column->title) || sim_title_traffic_unit(column->title).size > 0);
+}
+
+/* Whole numbers may be the traffic itself, unless another title has a better claim to that. */
+static guint list_name_candidates(const sim_source *source, name_candidate *candidates)
+{
+    bool has_traffic = false;
+    ANALYSIS_EACH_IN(const sim_column, column, source->columns->all)
+        has_traffic |= suggests_traffic(column);
+    sim_source_rewind(source);
+    const sim_row *row = sim_source_peek(source);
+    guint n = 0;
+    candidates[n++].column = -1;
+    for (int i = 0; row && i < (int)source->columns->all->len && n < MOST_CANDIDATES; i++) {
+        const sim_column *column = sim_column_at(source->columns, i);
+        const name_kind kind = kind_of_name(column, sim_row_text(row, i));
+        if (kind == NAME_TEXT || (kind == NAME_NUMBER && has_traffic && !suggests_traffic(column)))
+            candidates[n++].column = i;
+    }
+    for (guint i = 0; i < n; i++)
+        candidates[i].sequences = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    return n;
+}
+
+static void follow_name_candidates(sim_source *source, name_candidate *candidates, guint n)
+{
+    g_autoptr(GString) key = g_string_new(NULL);
+    const sim_row *row;
+    sim_source_rewind(source);
+    for (int rows = 0; rows < MOST_EXAMINED_ROWS && (row = sim_source_peek(source)); rows++) {
+        double time_s;
+        if (sim_source_time(source, row, SIM_ROLE_TIME, &time_s) != SIM_CELL_VALUE)
+            continue;
+        g_string_truncate(key, 0);
+        for (int i = 0; i < (int)source->columns->all->len; i++)
+            if (sim_column_at(source->columns, i)->is_label)
+                g_string_append_printf(key, "%s\n", sim_row_text(row, i));
+        const gsize labels = key->len;
+        for (guint i = 0; i < n; i++) {
+            g_string_truncate(key, labels);
+            g_string_append(key, sim_row_text(row, candidates[i].column));
+            if (g_hash_table_size(candidates[i].sequences) < MOST_SEQUENCES)
+                add_to_sequence(candidates[i].sequences, key->str, time_s);
+        }
+    }
+}
+
+/* Parts of the time, such as its minute, also recur regularly, but only after an hour or more. */
+static double time_of_sequences(const name_candidate *candidate)
+{
+    GHashTableIter all;
+    gpointer value;
+    double seconds = 0;
+    g_hash_table_iter_init(&all, candidate->sequences);
+    while (g_hash_table_iter_next(&all, NULL, &value)) {
+        const row_sequence *sequence = value;
+        const double span_s = sequence->last_s - sequence->first_s;
+        if (candidate->column < 0)
+            seconds += span_s;
+        else if (sequence->gap_s < 0.9 * SIM_HOUR_S && sequence->regular_s > span_s / 2)
+            seconds += sequence->regular_s;
+    }
+    return seconds;
+}
+
+/* The values of a remark, such as a state, replace each other, and together cover the time once.
+ * The names of series each cover all of it. */
+void sim_name_columns_find_unused(sim_source *source)
+{
+    name_candidate candidates[MOST_CANDIDATES];
+    const guint n = list_name_candidates(source, candidates);
+    if (n > 1)
+        follow_name_candidates(source, candidates, n);
+    const double once_s = n > 1 ? time_of_sequences(&candidates[0]) : 0;
+    for (guint i = 1; i < n && once_s > 0 && source->unused_name < 0; i++) {
+        source->mixed_series = time_of_sequences(&candidates[i]) / once_s;
+        source->unused_name = source->mixed_series > 1.5 ? candidates[i].column : -1;
+    }
+    for (guint i = 0; i < n; i++)
+        g_hash_table_unref(candidates[i].sequences);
+}

@@ -1,0 +1,87 @@
+/* See time_column.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/fit/time_column.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "sim/fit/times.h"
+
+static int first_time_column(const sim_columns *columns)
+{
+    return columns->first[!columns->has_sessions ? SIM_ROLE_TIME
+                          : sim_columns_have(columns, SIM_ROLE_START) ? SIM_ROLE_START
+                                                                      : SIM_ROLE_END];
+}
+
+/* Returns the time in the next row, or NULL. */
+static const char *next_time_cell(const sim_source *source)
+{
+    const sim_row *row = sim_source_peek(source);
+    return row ? sim_row_text(row, first_time_column(source->columns)) : NULL;
+}
+
+/* Spreadsheets count days since 1900, which gives numbers from 32874 (1990) to 73051 (2100). The
+ * seconds since midnight lie in that range too. If a unit other than days is stated, the numbers
+ * are therefore taken for dates only if they are precise, and whole seconds when read as days. */
+static bool has_serial_dates(const sim_source *source, double unit)
+{
+    enum { ROWS = 100 };
+    int in_range = 0, others = 0;
+    size_t decimals = 0;
+    bool are_whole_seconds = true;
+    sim_source_rewind(source);
+    for (const char *text; in_range + others < ROWS && (text = next_time_cell(source));) {
+        g_autofree char *cell = g_strdelimit(g_strdup(text), ",", '.');
+        char *end;
+        const double days = g_ascii_strtod(cell, &end);
+        if (*end || !(days >= 32874 && days <= 73051)) {
+            others++;
+            continue;
+        }
+        in_range++;
+        decimals = MAX(decimals, strlen(cell) - MIN(strcspn(cell, ".") + 1, strlen(cell)));
+        are_whole_seconds &= fabs(remainder(days * 86400, 1)) < 0.02;
+    }
+    return in_range > others &&
+           (unit == 0 || unit == 86400 ? decimals > 0 : decimals >= 7 && are_whole_seconds);
+}
+
+/* From one time to the next, the end of a range moves, and an offset from UTC stays. */
+static sim_hyphen meaning_of_hyphen(const sim_source *source)
+{
+    enum { MOST_OTHER_ROWS = 100 };
+    double first_s[2] = {NAN, NAN}, clocks_s[2];
+    int others = 0;
+    sim_source_rewind(source);
+    for (const char *cell; others < MOST_OTHER_ROWS && (cell = next_time_cell(source));) {
+        if (!sim_cell_has_two_clocks(cell, clocks_s))
+            others++;
+        else if (isnan(first_s[0]))
+            memcpy(first_s, clocks_s, sizeof first_s);
+        else if (clocks_s[0] != first_s[0])
+            return clocks_s[1] == first_s[1] ? SIM_HYPHEN_OFFSET : SIM_HYPHEN_RANGE;
+    }
+    return SIM_HYPHEN_UNKNOWN;
+}
+
+/* Is the first time a number of seconds between 2001 and 2033? */
+static bool begins_with_unix_seconds(const sim_source *source)
+{
+    sim_source_rewind(source);
+    const char *cell = next_time_cell(source);
+    return cell && *cell == '1' && strspn(cell, "0123456789") == 10;
+}
+
+void sim_time_column_inspect(sim_source *source)
+{
+    const int column = first_time_column(source->columns);
+    if (column < 0)
+        return;
+    const double in_title = sim_column_at(source->columns, column)->unit;
+    const double stated = source->notation.units[SIM_DIMENSION_TIME].size;
+    source->notation.has_serial_dates = has_serial_dates(source, in_title > 0 ? in_title : stated);
+    source->notation.hyphen = meaning_of_hyphen(source);
+    source->has_false_time_unit = in_title == 1e-3 && stated != in_title &&
+                                  begins_with_unix_seconds(source);
+}

@@ -1,0 +1,9 @@
+/* Settles what the cells of a file's first column of times mean, by comparing several of them.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "sim/fit/source.h"
+
+/* Sets the source's has_false_time_unit, and its notation's has_serial_dates and hyphen. */
+void sim_time_column_inspect(sim_source *source);
