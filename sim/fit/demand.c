@@ -116,7 +116,8 @@ static bool group_series(demand_fit *fit, GError **error)
     if (kind == SIM_SERIES_BY_TITLE && n > SIM_MOST_GATEWAYS)
         return sim_fit_fail(error, "new: %u series are many for gateways or sites: say what each "
                             "one measures, with --series gateways, --series sites or, for "
-                            "tunnels or users, --series sessions", n);
+                            "tunnels or users, --series sessions. If only some columns are "
+                            "traffic, also add --column rate=TITLE for each of those", n);
     if (sites->len > 1)
         fit->demand->sites = g_steal_pointer(&sites);
     else if (n > 1 && kind != SIM_SERIES_SESSIONS)

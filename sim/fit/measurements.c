@@ -83,6 +83,12 @@ static void finish_session_files(sim_measured_sessions *sessions, shape_files *f
     rows[SIM_SKIP_FALSE_COUNTERS] = sim_sessions_drop_false(sessions, outliers, texts);
     rows[SIM_SKIP_NOT] -= rows[SIM_SKIP_DUPLICATE] + rows[SIM_SKIP_FALSE_COUNTERS];
     report_shape_files(files, "session rows", texts);
+    /* A few sessions carry most bytes, and long numbers are the likeliest to be written oddly. */
+    const int64_t damaged = rows[SIM_SKIP_CELLS] + rows[SIM_SKIP_NUMBER];
+    if (damaged >= 10 && 1000 * damaged > rows[SIM_SKIP_NOT] && 20 * damaged < rows[SIM_SKIP_NOT])
+        sim_fit_warn(texts, "%s rows have an unreadable number, or too many or too few cells. If "
+                     "they are the largest sessions, the demand is much higher: correct them",
+                     analysis_format_count((double)damaged));
     if (sessions->open > 0)
         sim_fit_report(texts, "", "open sessions: %s, counted up to their last update",
                        analysis_format_count((double)sessions->open));

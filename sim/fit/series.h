@@ -66,6 +66,7 @@ typedef enum sim_doubt {
 typedef struct sim_throughput {
     char *title;                /* in the form of Prometheus labels, such as site="madrid" Value */
     char *name;                 /* the same without the keys of labels, as the user sees it */
+    const char *column;         /* the title of its column, interned */
     guint number;               /* among all series, from 1 */
     sim_role role;              /* that the user has assigned */
     bool has_labels;

@@ -183,6 +183,9 @@ sim_cell_state sim_series_read_cell(sim_throughput *series, sim_notation *notati
         note_cell_unit(series, text);
         return convert_cell_value(series, own, value);
     }
+    /* In a column of text, a cell such as 5G is text too. */
+    if (*in_cell && !series->has_values && series->unreadable > 0 && !strpbrk(in_cell, "bB"))
+        return SIM_CELL_BAD;
     if (sim_cell_is_empty(text) || resembles_traffic_unit(text))
         return *in_cell ? SIM_CELL_ODD_UNIT
                         : convert_cell_value(series, unit_of_plain_number(series), value);

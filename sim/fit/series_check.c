@@ -71,8 +71,9 @@ static bool volumes_resemble_counter(const sim_throughput *series)
 
 static bool rates_resemble_counter(const sim_throughput *series, bool all_rise)
 {
+    const int64_t most_falls = series->rises / (series->falls == series->resets ? 20 : 100);
     return series->samples >= FEWEST_TO_JUDGE && !sim_series_is_confirmed(series) &&
-           series->rises > 0 && series->falls <= series->rises / 20 &&
+           series->rises > 0 && series->falls <= most_falls &&
            (all_rise || series->rises >= FEWEST_TO_JUDGE);
 }
 
@@ -94,15 +95,26 @@ static void doubt_odd_values(const sim_throughputs *all)
 
 /* ---- which numbers are traffic -------------------------------------------------------------- */
 
+/* If the series come from several columns, the user has to choose among the columns. */
 static const char *list_series_names(const GPtrArray *series)
 {
-    enum { MOST = 8 };
+    enum { MOST = 24 };
+    g_autoptr(GHashTable) columns = g_hash_table_new(NULL, NULL);
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    ANALYSIS_EACH(const sim_throughput, one, series)
+        if (g_hash_table_add(columns, (gpointer)one->column))
+            g_ptr_array_add(names, (gpointer)one->column);
+    if (names->len == 1) {
+        g_ptr_array_set_size(names, 0);
+        ANALYSIS_EACH(const sim_throughput, one, series)
+            g_ptr_array_add(names, one->name);
+    }
     g_autoptr(GString) out = g_string_new(NULL);
-    for (guint i = 0; i < MIN(series->len, MOST); i++)
-        g_string_append_printf(out, "%s`%s`", i > 0 ? ", " : "", sim_fit_title_text(
-            ((const sim_throughput *)series->pdata[i])->name, 60));
-    if (series->len > MOST)
-        g_string_append_printf(out, " and %u more", series->len - MOST);
+    for (guint i = 0; i < MIN(names->len, MOST); i++)
+        g_string_append_printf(out, "%s`%s`", i > 0 ? ", " : "",
+                               sim_fit_title_text(names->pdata[i], 60));
+    if (names->len > MOST)
+        g_string_append_printf(out, " and %u more", names->len - MOST);
     return g_intern_string(out->str);
 }
 
@@ -276,7 +288,7 @@ static void doubt_unrelated_columns(const sim_throughputs *all, const sim_probes
         sim_series_doubt(unrelated->pdata[i], SIM_DOUBT_UNLIKE_OTHERS);
 }
 
-/* Does the title of the series' column consist only of words for traffic, a direction and a unit? */
+/* Does the title of the series' column have only words for traffic, a direction and a unit? */
 static bool has_plain_column(const sim_throughput *series)
 {
     const char *labels_end = series->has_labels ? strrchr(series->gateway, '"') : NULL;

@@ -34,12 +34,13 @@ static int64_t take_time_number(const char **at)
     return n;
 }
 
-/* Reads ":mm[:ss[.fff]]" behind the hours. Returns the number of colons, or 0 if it is invalid. */
-static int take_clock(const char **at, int64_t hours, double *seconds)
+/* Reads ":mm[:ss[.fff]]" behind the hours, with `mark` in place of the colon. Returns the number of
+ * marks, or 0 if it is invalid. */
+static int take_clock(const char **at, int64_t hours, char mark, double *seconds)
 {
     int colons = 0;
     *seconds = (double)hours * 3600;
-    for (; colons < 2 && **at == ':' && g_ascii_isdigit((*at)[1]); colons++) {
+    for (; colons < 2 && **at == mark && g_ascii_isdigit((*at)[1]); colons++) {
         (*at)++;
         int64_t n = take_time_number(at);
         if (n > 60)
@@ -94,26 +95,57 @@ static bool take_time_word(const char **at, time_parts *parts)
     return true;
 }
 
-static bool take_date_or_clock(const char **at, time_parts *parts)
+static int64_t take_two_digits(const char **at)
 {
-    /* The hour may follow the day directly, as in 2026-03-0420:15, or the year after a colon. */
+    *at += 2;
+    return ((*at)[-2] - '0') * 10 + (*at)[-1] - '0';
+}
+
+/* Reads parts that have no mark between them, as in 20260304 201500 and 2026-03-0420:15. */
+static bool take_joined_fields(const char **at, time_parts *parts)
+{
     const size_t digits = strspn(*at, "0123456789");
-    const bool ends_date = digits == 4 && (*at)[4] == ':' && !parts->has_clock;
-    if (ends_date && parts->n_fields == 2 && parts->fields[0] > 31) {
-        parts->fields[parts->n_fields++] = ((*at)[0] - '0') * 10 + (*at)[1] - '0';
+    if (digits == 8 && parts->n_fields == 0 && g_str_has_prefix(*at, "20")) {
         *at += 2;
+        for (; parts->n_fields < 3; parts->n_fields++)
+            parts->fields[parts->n_fields] = take_two_digits(at);
+        parts->fields[0] += 2000;
         return true;
     }
-    int64_t n = take_time_number(at);
-    if (**at == ':' && !parts->has_clock && !ends_date) {
+    if (parts->has_clock || parts->fields[0] <= 31)
+        return false;
+    if (digits == 4 && (*at)[4] == ':' && parts->n_fields == 2) {
+        parts->fields[parts->n_fields++] = take_two_digits(at);
+        return true;
+    }
+    if ((digits != 4 && digits != 6) || parts->n_fields < 3 || strncmp(*at, "24", 2) > 0 ||
+        (*at)[2] > '5')
+        return false;
+    parts->has_clock = true;
+    for (size_t i = 0; i < digits / 2; i++)
+        parts->clock_s += (double)take_two_digits(at) * (i == 0 ? 3600 : i == 1 ? 60 : 1);
+    return true;
+}
+
+/* Behind a whole date, the time may also be written 20.15.00 or 20-15-00. A year may be followed by
+ * a colon, as in 04/Mar/2026:20:15:00. */
+static bool take_date_or_clock(const char **at, time_parts *parts)
+{
+    if (take_joined_fields(at, parts))
+        return true;
+    const int64_t n = take_time_number(at);
+    const char mark = **at;
+    const bool has_date = parts->n_fields == (parts->month ? 2 : 3);
+    if (!parts->has_clock && n < 1970 &&
+        (mark == ':' || (has_date && (mark == '.' || mark == '-')))) {
         parts->has_clock = true;
-        parts->colons = take_clock(at, n, &parts->clock_s);
-        return n <= 24 && parts->colons > 0;
+        parts->colons = take_clock(at, n, mark, &parts->clock_s);
+        return n <= 24 && parts->colons > (mark == ':' ? 0 : 1);
     }
     if (parts->n_fields == 3)
         return false;
     if (parts->n_fields == 0)
-        parts->mark = **at;
+        parts->mark = mark;
     parts->fields[parts->n_fields++] = n;
     return true;
 }
@@ -132,7 +164,7 @@ static bool is_end_of_range(const char *at, time_parts *parts)
     const int64_t hours = take_time_number(&at);
     if (hours > 1970 && (*at == '-' || *at == '/'))
         return true;
-    if (take_clock(&at, hours, &parts->second_clock_s) != parts->colons)
+    if (take_clock(&at, hours, ':', &parts->second_clock_s) != parts->colons)
         return false;
     parts->has_two_meanings = true;
     if (hours > 14 || parts->colons == 2 || parts->n_fields == 0)
@@ -374,7 +406,7 @@ sim_cell_state sim_cell_duration(sim_notation *notation, const char *cell, doubl
             hours = take_time_number(&cell);
         }
         /* 1:30 is refused, since it may be hours or minutes. */
-        if (take_clock(&cell, hours, seconds) != 2 || *cell)
+        if (take_clock(&cell, hours, ':', seconds) != 2 || *cell)
             return SIM_CELL_BAD;
     }
     *seconds += parts_s;

@@ -350,6 +350,7 @@ Test(fit, a_damaged_first_cell_does_not_turn_a_series_into_names)
 {
     gives("time,a (Mbit/s),b (Mbit/s)\n1772496000,#REF!,1\n1772496060,2,1\n1772496120,2,1\n", plain,
           3, "less than an hour");
+    gives("time,Mbit/s,radio\n1772496000,2,LTE\n1772496060,2,5G\n", plain, 2, "less than an hour");
 }
 
 /* ---- sessions ------------------------------------------------------------------------------- */
@@ -394,9 +395,12 @@ Test(fit, parallel_flows_are_no_snapshots)
           "like repeated snapshots");
 }
 
-Test(fit, sessions_without_a_duration_are_not_lost_silently)
+Test(fit, sessions_are_not_lost_silently)
 {
-    g_autoptr(GString) text = day_of_sessions();
+    g_autoptr(GString) text = day_of_sessions(), damaged = day_of_sessions();
+    for (int i = 0; i < 10; i++)
+        g_string_append_printf(damaged, "large%d,%d,60,0,1.6,G\n", i, FIT_MIDNIGHT);
+    gives(damaged->str, plain, 40, "If they are the largest sessions");
     g_string_append_printf(text, "brief,%d,0,0,48e9\n", FIT_MIDNIGHT);
     gives(text->str, plain, 40, "have 10 % of all bytes");
 }
@@ -445,7 +449,8 @@ Test(fit, times_and_ranges)
         {"2026-03-13T04:00-05:00", 9}, {"2026-03-13 - 08:00", 8}, {"202603130800", 8},
         {"2026-03-13 08:00 UTC+2", 6}, {"2026-03-13 04:00:00-05:00", 9},
         {"2026-03-13 04:00:00-05:00:00", 4}, {"2026-03-1308:00:00", 8},
-        {"13/Mar/2026:08:00:00 +0100", 7}};
+        {"13/Mar/2026:08:00:00 +0100", 7}, {"2026.03.13_08.00.00", 8}, {"2026-03-13 08-00-00", 8},
+        {"20260313T080000Z", 8}, {"20260313 08:00", 8}};
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         sim_notation notation = {0};
         double seconds = 0;
