@@ -10,6 +10,7 @@
 #include "sim/fit/hour.h"
 #include "sim/fit/numbers.h"
 #include "sim/fit/titles.h"
+#include "sim/units/measured.h"
 
 typedef enum name_kind { NAME_TEXT, NAME_NUMBER, NAME_NONE } name_kind;
 
@@ -22,7 +23,11 @@ static name_kind kind_of_name(const sim_column *column, const char *cell)
     sim_notation notation = {0};
     double value;
     const char *unit;
-    if (sim_cell_number(&notation, cell, &value, &unit) == SIM_CELL_BAD)
+    const sim_cell_state state = sim_cell_number(&notation, cell, &value, &unit);
+    sim_dimension dimension;
+    /* A name may begin with a digit, as 6A does. */
+    if (state == SIM_CELL_BAD || (state == SIM_CELL_VALUE && g_ascii_isupper(*unit) &&
+                                  sim_measured_unit_stated(unit, &dimension) == 0))
         return NAME_TEXT;
     return cell[strspn(cell, "0123456789")] || sim_title_has(column->title, SIM_TITLE_TRAFFIC)
         ? NAME_NONE : NAME_NUMBER;
@@ -91,6 +96,7 @@ typedef struct row_sequence {
     double first_s, last_s;
     double previous_s, gap_s;
     double regular_s;           /* the sum of the gaps that are as long as the one before */
+    int gaps, regular_gaps;
 } row_sequence;
 
 static void add_to_sequence(GHashTable *sequences, const char *key, double time_s)
@@ -104,8 +110,11 @@ static void add_to_sequence(GHashTable *sequences, const char *key, double time_
     const double gap_s = fabs(time_s - sequence->previous_s);
     if (gap_s == 0)
         return;
-    if (fabs(gap_s - sequence->gap_s) < 0.1 * gap_s)
+    sequence->gaps++;
+    if (fabs(gap_s - sequence->gap_s) < 0.1 * gap_s) {
         sequence->regular_s += gap_s;
+        sequence->regular_gaps++;
+    }
     sequence->first_s = fmin(sequence->first_s, time_s);
     sequence->last_s = fmax(sequence->last_s, time_s);
     sequence->previous_s = time_s;
@@ -183,8 +192,8 @@ static double time_of_sequences(const name_candidate *candidate)
         const double span_s = sequence->last_s - sequence->first_s;
         if (candidate->column < 0)
             seconds += span_s;
-        else if (sequence->gap_s < 0.9 * SIM_HOUR_S && sequence->regular_s > span_s / 2)
-            seconds += sequence->regular_s;
+        else if (sequence->gap_s < 0.9 * SIM_HOUR_S && 2 * sequence->regular_gaps > sequence->gaps)
+            seconds += fmin(sequence->regular_s, span_s);
     }
     return seconds;
 }

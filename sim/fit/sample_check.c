@@ -130,21 +130,41 @@ static void recognise_counter(sim_throughput *series, sample_trend trend)
         sim_series_doubt(series, SIM_DOUBT_SHORT_COUNTER);
 }
 
+/* A counter also measures the time of missed polls, so such an interval is divided among its
+ * quarters. An outage of over an hour leaves a gap. */
+static void add_counter_interval(GArray *rates, sim_sample rate, double seconds, double step_s)
+{
+    const double usual_s = 1.5 * step_s + 1, end_s = rate.time_s + seconds;
+    if (seconds <= usual_s || seconds > SIM_HOUR_S || step_s > SIM_QUARTER_S) {
+        rate.interval_s = (float)fmin(seconds, usual_s);
+        g_array_append_val(rates, rate);
+        return;
+    }
+    while (rate.time_s < end_s) {
+        const double next_s = fmin((floor(rate.time_s / SIM_QUARTER_S) + 1) * SIM_QUARTER_S, end_s);
+        rate.interval_s = (float)(next_s - rate.time_s);
+        g_array_append_val(rates, rate);
+        rate.time_s = next_s;
+    }
+}
+
 /* Each difference is given the time at which its interval begins. A reset leaves a gap. */
 static void differentiate_counter(sim_throughput *series)
 {
-    sim_sample *s = pending_samples(series);
+    const sim_sample *s = pending_samples(series);
     const bool wraps = reaches_32_bits(series, trend_of_samples(series));
-    guint n = 0;
+    GArray *rates = g_array_sized_new(FALSE, FALSE, sizeof *s, series->pending->len);
     for (guint i = 0; i + 1 < series->pending->len; i++) {
         const double seconds = s[i + 1].time_s - s[i].time_s;
         double bytes = s[i + 1].value - s[i].value;
         bytes += wraps && bytes < -0x1p31 ? 0x1p32 : 0;
-        if (bytes >= 0)
-            s[n++] = (sim_sample){s[i].time_s, 8 * bytes / seconds, s[i + 1].line,
-                                  (float)fmin(seconds, 1.5 * series->step_s + 1)};
+        const sim_sample rate = {s[i].time_s, 8 * bytes / seconds, s[i + 1].line, 0};
+        /* Over missed polls, a counter of 32 bits may have wrapped several times. */
+        if (bytes >= 0 && (!wraps || seconds <= 1.5 * series->step_s + 1))
+            add_counter_interval(rates, rate, seconds, series->step_s);
     }
-    g_array_set_size(series->pending, n);
+    g_array_unref(series->pending);
+    series->pending = rates;
 }
 
 /* ---- intervals ------------------------------------------------------------------------------ */
@@ -301,9 +321,7 @@ static void store_checked_samples(sim_throughputs *all, sim_throughput *series,
             .sample = s[i], .level_bps = level, .file = all->file,
             .is_dropped = outliers == SIM_OUTLIERS_DROP ||
                           (s[i].value > 50 * level && level < 5 * mean)};
-        if (!series->spikes)
-            series->spikes = g_array_new(FALSE, FALSE, sizeof spike);
-        g_array_append_val(series->spikes, spike);
+        sim_series_add_spike(all, series, &spike);
     }
 }
 

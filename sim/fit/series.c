@@ -64,16 +64,32 @@ bool sim_series_has_day(const sim_throughput *series, int64_t day)
     return day_of_series(series, day) != NULL;
 }
 
-void sim_series_add_sample(sim_throughputs *all, sim_throughput *series, const sim_sample *sample)
+/* Extends the series to a time, and returns the summary of that quarter. */
+static quarter_summary *reach_quarter(sim_throughputs *all, sim_throughput *series, double time_s)
 {
-    const guint at = (guint)(sample->time_s / SIM_QUARTER_S);
+    const guint at = (guint)(time_s / SIM_QUARTER_S);
     quarter_summary *day = day_of_series(series, at / SIM_DAY_QUARTERS);
     if (!day) {
         day = g_new0(quarter_summary, SIM_DAY_QUARTERS);
         g_hash_table_insert(series->days, GUINT_TO_POINTER(at / SIM_DAY_QUARTERS), day);
         all->days++;
     }
-    quarter_summary *quarter = &day[at % SIM_DAY_QUARTERS];
+    series->earliest_s = fmin(series->earliest_s, time_s);
+    series->latest_s = fmax(series->latest_s, time_s);
+    return &day[at % SIM_DAY_QUARTERS];
+}
+
+void sim_series_add_spike(sim_throughputs *all, sim_throughput *series, const sim_spike *spike)
+{
+    reach_quarter(all, series, spike->sample.time_s);
+    if (!series->spikes)
+        series->spikes = g_array_new(FALSE, FALSE, sizeof *spike);
+    g_array_append_vals(series->spikes, spike, 1);
+}
+
+void sim_series_add_sample(sim_throughputs *all, sim_throughput *series, const sim_sample *sample)
+{
+    quarter_summary *quarter = reach_quarter(all, series, sample->time_s);
     const double bps = sample->value;
     quarter->covered_s += sample->interval_s;
     quarter->mean_bps +=
@@ -82,8 +98,6 @@ void sim_series_add_sample(sim_throughputs *all, sim_throughput *series, const s
     series->level_bps += (bps - series->level_bps) / (double)++series->samples;
     series->lowest_bps = fmin(series->lowest_bps, bps);
     series->highest_bps = fmax(series->highest_bps, bps);
-    series->earliest_s = fmin(series->earliest_s, sample->time_s);
-    series->latest_s = fmax(series->latest_s, sample->time_s);
 }
 
 /* The mean of the rate holds a number of bits until all parts have been added. */

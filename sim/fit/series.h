@@ -44,6 +44,7 @@ typedef enum sim_doubt {
     SIM_DOUBT_TOTAL_ABOVE_PARTS,
     SIM_DOUBT_UNLIKE_OTHERS,
     SIM_DOUBT_BESIDE_PLAIN,
+    SIM_DOUBT_SEVERAL_QUANTITIES,
     SIM_DOUBT_STATISTIC,
     SIM_DOUBT_TOTAL_WITHOUT_PARTS,
     SIM_DOUBT_SUM,
@@ -70,6 +71,7 @@ typedef struct sim_throughput {
     guint number;               /* among all series, from 1 */
     sim_role role;              /* that the user has assigned */
     bool has_labels;
+    bool is_selected;           /* Its column is one of the rates. */
 
     /* How its cells are read (series_rows.c). */
     bool has_values;            /* A cell had a value that shows `dimension` and `origin`. */
@@ -133,6 +135,7 @@ sim_throughput *sim_throughputs_add(sim_throughputs *all, const char *title, con
 
 /* Adds a checked sample, in bit/s, to the summary of its quarter. */
 void sim_series_add_sample(sim_throughputs *all, sim_throughput *series, const sim_sample *sample);
+void sim_series_add_spike(sim_throughputs *all, sim_throughput *series, const sim_spike *spike);
 bool sim_series_has_day(const sim_throughput *series, int64_t day);
 /* first: the first quarter, counted from 1970. */
 sim_period_rate sim_series_rate(const sim_throughput *series, int64_t first, int64_t n,

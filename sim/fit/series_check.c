@@ -288,14 +288,41 @@ static void doubt_unrelated_columns(const sim_throughputs *all, const sim_probes
         sim_series_doubt(unrelated->pdata[i], SIM_DOUBT_UNLIKE_OTHERS);
 }
 
-/* Does the title of the series' column have only words for traffic, a direction and a unit? */
-static bool has_plain_column(const sim_throughput *series)
+/* Returns the words of the series' column, but none for traffic, a direction or a unit; g_free. */
+static char *words_of_column(const sim_throughput *series)
 {
     const char *labels_end = series->has_labels ? strrchr(series->gateway, '"') : NULL;
     const char *column = labels_end ? labels_end + 1 : series->gateway;
     g_autofree char *words = sim_title_plain_words(g_strdup(column));
-    g_autofree char *key = sim_title_key(words, column);
-    return !*key;
+    return sim_title_key(words, column);
+}
+
+static bool has_plain_column(const sim_throughput *series)
+{
+    g_autofree char *words = words_of_column(series);
+    return !*words;
+}
+
+/* If each row names its site or gateway, its columns are probably different quantities. */
+static void doubt_columns_of_named_rows(const sim_throughputs *all)
+{
+    g_autofree char *first = NULL;
+    int file = 0;
+    ANALYSIS_EACH(sim_throughput, series, all->counted) {
+        if (!series->has_labels)
+            continue;
+        g_autofree char *stem = g_strstrip(sim_title_without(words_of_column(series),
+                                                             SIM_TITLE_SERIAL));
+        if (!first || series->file != file) {
+            g_free(first);
+            first = g_steal_pointer(&stem);
+            file = series->file;
+        } else if (strcmp(stem, first) != 0 && !series->is_selected &&
+                   !sim_series_is_chosen(series) &&
+                   !(series->doubts >> SIM_DOUBT_BESIDE_PLAIN & 1)) {
+            sim_series_doubt(series, SIM_DOUBT_SEVERAL_QUANTITIES);
+        }
+    }
 }
 
 /* Beside a column such as "throughput", one such as "forecast" is hardly another site. */
@@ -307,7 +334,7 @@ static void doubt_columns_beside_plain(const sim_throughputs *all)
             g_hash_table_add(files, GINT_TO_POINTER(series->file));
     ANALYSIS_EACH(sim_throughput, series, all->counted)
         if (g_hash_table_contains(files, GINT_TO_POINTER(series->file)) &&
-            !has_plain_column(series) && !sim_series_is_chosen(series) &&
+            !has_plain_column(series) && !series->is_selected && !sim_series_is_chosen(series) &&
             !(series->doubts >> SIM_DOUBT_UNLIKE_OTHERS & 1))
             sim_series_doubt(series, SIM_DOUBT_BESIDE_PLAIN);
 }
@@ -350,6 +377,7 @@ bool sim_series_check(sim_throughputs *all, GError **error)
     list_counted_series(all);
     doubt_unrelated_columns(all, probes);
     doubt_columns_beside_plain(all);
+    doubt_columns_of_named_rows(all);
     doubt_odd_values(all);
     sim_directions_check(all->counted);
     ANALYSIS_EACH(const sim_throughput, series, all->counted) {

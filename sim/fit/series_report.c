@@ -47,6 +47,9 @@ static const struct {
     [SIM_DOUBT_BESIDE_PLAIN] = {
         "counted, although another column is simply called the traffic, so this one may be a part "
         "of it, or derived from it", "If it is, add", "ignore"},
+    [SIM_DOUBT_SEVERAL_QUANTITIES] = {
+        "added to other columns of the same rows, although they are not just two directions",
+        "If only some columns are traffic, add --column rate=TITLE for each of those", NULL},
     [SIM_DOUBT_STATISTIC] = {
         "counted, although the title may mean a maximum, a limit or another quantity",
         "If it does, add", "ignore"},

@@ -156,6 +156,7 @@ static sim_throughput *add_series_of_row(series_reader *r, const value_column *c
     g_autofree char *valid = g_strstrip(g_utf8_make_valid(name->str, -1));
     sim_throughput *series = sim_throughputs_add(r->all, r->title->str, valid);
     series->column = g_intern_string(column->title);
+    series->is_selected = selects_column(sim_column_at(r->source->columns, column->index));
     series->has_labels = r->labels->len > 0;
     series->role = role_of_new_series(r, column, valid);
     sim_series_choose_unit(series, column->title, &r->source->notation);

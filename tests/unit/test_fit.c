@@ -206,6 +206,16 @@ Test(fit, derived_columns_do_not_become_sites_silently)
     day_gives("net in,net out,disk write", " Mb/s", noisy, plain, 300, "`disk write`");
 }
 
+Test(fit, quantities_of_one_site_are_not_added_silently)
+{
+    static const char text[] = "time,site,asked (Mbit/s),granted (Mbit/s)\n"
+                               "1772496000,Lyon,4,5\n1772496060,Lyon,6,5\n";
+    gives(text, plain, 10, "not just two directions");
+    g_autoptr(sim_fit_result) fit = fits(text, (sim_fit_request){COLUMNS(ROLE(RATE, "*Mbit*"))}, 10,
+                                         "less than an hour");
+    cr_assert_eq(fit->texts->warnings->len, 2);
+}
+
 Test(fit, units_within_titles)
 {
     day_gives("rxkB/s,txkB/s", "", noisy, plain, 2.4, NULL);
@@ -231,8 +241,15 @@ static double with_burst(int column, int seconds)
     return noisy(column, seconds) + (seconds == 20 * 3600 + 1800 ? 600 : 0);
 }
 
+static double last_is_high(int column, int seconds)
+{
+    return seconds == 23 * 3600 ? 300 : noisy(column, seconds);
+}
+
 Test(fit, spikes)
 {
+    g_autofree char *at_end = day_of("Lyon", 3600, " Mb/s", last_is_high);
+    gives(at_end, plain, 300, "It counts, but may be false");
     const sim_fit_request keep = {.outliers = SIM_OUTLIERS_KEEP};
     const sim_fit_request drop = {.outliers = SIM_OUTLIERS_DROP};
     day_gives("Lyon", " Mb/s", with_false_spike, plain, 100, "in line 38");
@@ -283,6 +300,9 @@ static double wrapping_counter(int column, int seconds)
 Test(fit, counters_are_differentiated)
 {
     day_gives("ifOctets", "", wrapping_counter, plain, 20, NULL);
+    /* The poll at 80 s is missing, and the counter stands still for those 40 of 100 s. */
+    gives("time,MB\n1772496000,1\n1772496020,26\n1772496040,51\n1772496060,76\n1772496100,76\n",
+          (sim_fit_request){COLUMNS(ROLE(COUNTER, "MB"))}, 6, "less than an hour");
 }
 
 /* This is the sum of that counter, without wraps, and one of 10 Mbit/s that is reset at noon. */
@@ -322,6 +342,8 @@ Test(fit, all_columns_that_name_series_are_proposed_at_once)
 {
     is_refused("time,switch,port,errors,bytes\n1772496000,1,1,0,5\n1772496000,1,2,7,6\n"
                "1772496000,2,1,3,7\n", plain, "add --column name=switch --column name=port.");
+    is_refused("time,users,cell,bytes\n1772496000,1,6A,5\n1772496000,2,7B2,6\n", plain,
+               "add --column name=cell.");
 }
 
 Test(fit, several_rows_for_one_time)
