@@ -9,6 +9,7 @@
 #include "sim/fit/series_rows.h"
 #include "sim/fit/session_check.h"
 #include "sim/fit/session_rows.h"
+#include "sim/fit/time_column.h"
 
 /* The files of one shape. They are reported together, since copies may lie in different files. */
 typedef struct shape_files {
@@ -127,6 +128,7 @@ static bool read_measured_file(sim_measurements *data, sim_source *source, int n
 {
     const bool has_sessions = source->columns->has_sessions;
     sim_file_clock *clock = has_sessions ? &data->sessions_clock : &data->series_clock;
+    sim_time_column_inspect(source);
     if (has_sessions && !data->sessions)
         data->sessions = sim_measured_sessions_new();
     if (!has_sessions && !data->series)

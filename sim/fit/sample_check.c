@@ -113,8 +113,8 @@ static bool reaches_32_bits(const sim_throughput *series, sample_trend trend)
 }
 
 /* A counter only rises, except when it is reset or wraps. The volumes of real traffic do so for
- * some hours at most, since they fall every night. A sum of counters falls only a little when one of
- * them is reset, so over a day the size of the falls does not matter. */
+ * some hours at most, since they fall every night. A sum of counters falls only a little when one
+ * of them is reset, so over a day the size of the falls does not matter. */
 static void recognise_counter(sim_throughput *series, sample_trend trend)
 {
     const sim_sample *s = pending_samples(series);

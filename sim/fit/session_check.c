@@ -73,7 +73,8 @@ static void find_snapshot_signs(const sim_measured_sessions *sessions, snapshot_
 static bool is_session_copy(const sim_measured_session *kept, const sim_measured_session *row,
                             bool has_snapshots)
 {
-    const bool is_equal = row->start_s == kept->start_s && row->packed_bytes == kept->packed_bytes &&
+    const bool is_equal = row->start_s == kept->start_s &&
+                          row->packed_bytes == kept->packed_bytes &&
                           row->packed_duration == kept->packed_duration;
     return row->id != 0 && row->has_session_id == kept->has_session_id &&
            have_same_start(kept, row) && (row->has_session_id || has_snapshots || is_equal);

@@ -4,7 +4,6 @@
 
 #include <string.h>
 
-#include "sim/fit/time_column.h"
 #include "sim/fit/times.h"
 
 const char *sim_skip_text(sim_skip why)
@@ -47,7 +46,6 @@ sim_source *sim_source_open(const char *path, const sim_fit_request *request, GA
         .notation = {.decimal.value = request->decimal, .date_order.value = request->date_order,
                      .zone = request->zone, .separator = columns->separator}};
     memcpy(source->notation.units, request->units, sizeof request->units);
-    sim_time_column_inspect(source);
     return source;
 }
 

@@ -315,7 +315,7 @@ static double partly_reset_counter(int column, int seconds)
 static double often_reset_counter(int column, int seconds)
 {
     (void)column;
-    return 3e8 * (seconds % 1200 / 300 + 1);
+    return 1e6 * (seconds % 1200 + 300);
 }
 
 Test(fit, counters_are_not_taken_for_volumes_silently)
