@@ -56,31 +56,28 @@ if [ -n "${IN_CONDA:-}" ] && ! pkg-config --exists criterion; then
     step 'scenarios' mk scenario
     step 'sequence diagrams' mk trace
     step 'theory, the quick cases' mk validate-fast
-    printf '%d passed, 0 failed. Left out: tests in C, of the wire, of the daemons and with a second compiler;\n' "$passed"
+    printf '%d passed, 0 failed. Left out: tests in C, of the wire and of the daemons;\n' "$passed"
     echo 'they need Criterion and others that conda-forge does not have. On Debian `make check` runs them, too.'
     exit
 fi
 mk build/gen/version.h
 beside 'lint of new files' spare mk lint QUICK=1
 step 'build' mk all
-step 'rules of the source' mk tidy
-# Unit tests run as the code is shipped here, and under the sanitizers in check-extended.
+# Tests run as the code is shipped here, and under the sanitizers in check-extended.
 step 'unit tests' mk unit
 step 'requirements of the RFCs' mk conformance
 joined 'lint of new files'
 mk build/tests/validate
+beside 'rules of the source' spare mk tidy
 beside 'theory, the quick cases' spare mk validate-fast
 beside 'manual' tests/readme.sh build/mip6sim
 # These mostly wait.
 beside 'daemons on a small internet' mk live-check
-# This build, which is not optimised, is also that of the second compiler.
-step 'scenarios, sanitized' mk scenario SANITIZE=1 BUILD=build/check-clang CC=clang OPT=-O0 DEBUG=-g1 T=quick
 step 'sequence diagrams' mk trace
 step 'the wire, by the word of others' mk wire
-joined 'daemons on a small internet'
-beside 'one fingerprint from every compiler' spare mk determinism-quick
 step 'scenarios' mk scenario
+joined 'daemons on a small internet'
+joined 'rules of the source'
 joined 'theory, the quick cases'
 joined 'manual'
-joined 'one fingerprint from every compiler'
 printf '%d passed, 0 failed\n' "$passed"

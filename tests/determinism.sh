@@ -6,8 +6,8 @@ unset MAKEFLAGS     # each make uses all processors
 
 mode=${1:-quick}
 case $mode in
-    # The sanitized build of `make check`. Fingerprints of the scenarios in `metrics` come with these.
-    quick) builds='clang:-O0:sanitized'; scenarios=small-town seconds=50 measured=quickstart ;;
+    # The build of `make unit-sanitized`. Fingerprints of the scenarios in `metrics` come with these.
+    quick) builds='clang:-O1:sanitized'; scenarios=small-town seconds=50 measured=quickstart ;;
     full) builds='gcc:-O0 gcc:-O2 gcc:-O3 clang:-O0 clang:-O2 clang:-O3'; seconds=300 measured='quickstart join'
           scenarios='quickstart hotspot flash-crowd join ten-agents small-town' ;;
     *) echo "usage: $0 quick|full" >&2; exit 2 ;;
@@ -91,10 +91,13 @@ fingerprints build/mip6sim reference $seconds 1
 build/mip6sim bless $measured -b "$out/baselines" -r 1 --reason reference >/dev/null
 for b in $builds; do
     IFS=: read -r cc opt sanitized <<< "$b"
-    dir=build/det-$cc$opt debug=-g0
-    [ -z "$sanitized" ] || dir=build/check-clang debug=-g1
-    make --no-print-directory all CC="$cc" OPT="$opt" DEBUG=$debug BUILD="$dir" \
-        SANITIZE="$sanitized"
+    if [ -n "$sanitized" ]; then
+        dir=build/check-clang
+        make --no-print-directory all-sanitized
+    else
+        dir=build/det-$cc$opt
+        make --no-print-directory all CC="$cc" OPT="$opt" DEBUG=-g0 BUILD="$dir"
+    fi
     fingerprints "$dir/mip6sim" "$cc$opt" $seconds 2
     agree reference "$cc$opt" "$cc $opt"
     metrics "$dir/mip6sim" "$cc $opt"

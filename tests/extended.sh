@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.." || exit 3
 # Each step names its own build, and each make uses all processors.
 unset MAKEFLAGS MAKELEVEL T QUICK BUILD
 DEV=${DEV:-}
-steps=(lint sanitizers releases reference approximations regress broken fuzz metrics deb conda)
+steps=(lint sanitizers determinism releases reference approximations regress broken fuzz metrics deb conda)
 
 # ---- the steps: each is a function, which ends at its first failing command -----------------------
 
@@ -21,7 +21,12 @@ step_lint() {
     make --no-print-directory lint
 }
 
-step_sanitizers() { as_checked unit-sanitized LEAKS=1; }
+step_sanitizers() {
+    as_checked scenario-sanitized T=quick
+    as_checked unit-sanitized LEAKS=1
+}
+
+step_determinism() { as_checked determinism-quick; }
 
 step_releases() { as_checked scenario T=long/release; }
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # clang-tidy, flake8 and mypy on the files added since they came into use; older ones are as they are.
 # Usage: lint.sh COMPILER-FLAG...
-# QUICK=1 leaves out the static analyzer, which takes most of the time, and the C files that are as they were 100
+# QUICK=1 leaves out the static analyzer, which takes most of the time, and the C files that are as they were ten
 # commits ago. `make check-extended` checks them all.
 set -uo pipefail
 cd "$(dirname "$0")/.." || exit 3
@@ -22,8 +22,8 @@ added() {
     { git diff --diff-filter=A --name-only "$since" -- "$@"; git ls-files --others --exclude-standard -- "$@"; } | sort
 }
 selected() {
-    if [ -n "${QUICK:-}" ] && git rev-parse -q --verify HEAD~100 >/dev/null; then
-        comm -12 <(added "$@") <(git diff --name-only HEAD~100 -- "$@" | sort)
+    if [ -n "${QUICK:-}" ] && git rev-parse -q --verify HEAD~10 >/dev/null; then
+        comm -12 <(added "$@") <(git diff --name-only HEAD~10 -- "$@" | sort)
     else
         added "$@"
     fi

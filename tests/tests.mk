@@ -30,10 +30,10 @@ unit: deps-check
 	        $$(grep -iF '$(firstword $(subst /, ,$(subst *,,$(T))))' <<<"$$all" || echo "$$all"); exit 1; fi
 	$(Q)[ -d $(SHARED)/captures ] || echo 'skipped: captures and real traces, there is no $(SHARED)'
 
-# The same under the sanitizers, in the build that `make check` has of its second compiler.
-.PHONY: unit-sanitized
-unit-sanitized:
-	$(Q)$(MAKE) --no-print-directory unit SANITIZE=1 BUILD=build/check-clang CC=clang OPT=-O0 DEBUG=-g1
+# Tests under the sanitizers. Their build is also that of the second compiler in `make determinism-quick`.
+.PHONY: all-sanitized unit-sanitized scenario-sanitized
+all-sanitized unit-sanitized scenario-sanitized: %-sanitized:
+	$(Q)$(MAKE) --no-print-directory $* SANITIZE=1 BUILD=build/check-clang CC=clang OPT=-O0 PATH_OPT=-O1 DEBUG=-g1
 
 # Each test that proto/CONFORMANCE.md names has passed in the last `make unit`, which must have had no T=.
 TAPS ?= $(BUILD)/tests/unit.tap
@@ -212,9 +212,11 @@ fuzzers: $(FUZZERS)
 FUZZ_SECONDS ?= 60
 .PHONY: fuzz fuzz-seeded
 fuzz-seeded: override FUZZ_SECONDS := seeded
+fuzz: FUZZ_OPT := -O1
+fuzz-seeded: FUZZ_OPT := -O0
 fuzz fuzz-seeded: deps-check
 	$(Q)$(MAKE) --no-print-directory fuzzers CC=clang SANITIZE=1 BUILD=build/fuzz \
-	    OPT='-O1 -fsanitize=fuzzer-no-link'
+	    OPT='$(FUZZ_OPT) -fsanitize=fuzzer-no-link' PATH_OPT=-O1
 	$(Q)tests/fuzz/run.sh build/fuzz/fuzz $(FUZZ_SECONDS) $(T)
 
 BENCHES := $(patsubst tests/bench/%.c,$(BUILD)/bench/%,$(wildcard tests/bench/bench_*.c))

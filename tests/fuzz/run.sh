@@ -1,9 +1,9 @@
-#!/bin/sh
+#!/usr/bin/env bash
 # Run each fuzzer of a folder (or the one called fuzz_NAME) for some seconds. What it has found before
-# is its corpus; an input that fails is kept beside it, and the others follow.
+# is its corpus; an input that fails is kept beside it, and the others follow. Each processor runs one fuzzer.
 # With `seeded` for SECONDS, each tries a fixed number of inputs, from the samples alone and with a fixed seed.
 # Usage: tests/fuzz/run.sh FOLDER SECONDS [NAME]
-set -eu
+set -euo pipefail
 folder=$1 seconds=$2 name=${3:-}
 
 # Where samples of a fuzzer's inputs are.
@@ -30,10 +30,10 @@ inputs() {
     esac
 }
 
-failed=
-for source in tests/fuzz/fuzz_${name:-*}.c; do
-    fuzzer=$(basename "$source" .c)
-    echo "$fuzzer"
+# one SOURCE: runs the fuzzer of this file, and then prints all that it said.
+one() {
+    local fuzzer corpus limits code=0
+    fuzzer=$(basename "$1" .c)
     if [ "$seconds" = seeded ]; then
         corpus=$folder/$fuzzer.seeded
         # Mutations must not use the operands of comparisons, since addresses differ between runs.
@@ -48,6 +48,14 @@ for source in tests/fuzz/fuzz_${name:-*}.c; do
     # No memory is allocated without end, and nothing is read from the terminal.
     "$folder/$fuzzer" $limits -max_len=1400 -rss_limit_mb=2000 \
         -verbosity=0 -print_funcs=0 -print_final_stats=1 -artifact_prefix="$folder/$fuzzer." \
-        "$corpus" $(samples "${fuzzer#fuzz_}") < /dev/null || failed="$failed $fuzzer"
-done
-[ -z "$failed" ] || { echo "failed:$failed"; exit 1; }
+        "$corpus" $(samples "${fuzzer#fuzz_}") < /dev/null > "$folder/$fuzzer.log" 2>&1 || code=1
+    echo "$fuzzer, $SECONDS s" | cat - "$folder/$fuzzer.log"
+    [ $code = 0 ] || echo "$fuzzer" >> "$failed"
+}
+
+failed=$(mktemp)
+trap 'rm -f "$failed"' EXIT
+export -f one samples inputs
+export folder seconds failed
+printf '%s\n' tests/fuzz/fuzz_${name:-*}.c | xargs -P"$(nproc)" -n1 bash -c 'one "$1"' -
+[ ! -s "$failed" ] || { echo "failed: $(paste -sd' ' "$failed")"; exit 1; }
