@@ -6,6 +6,7 @@
 
 #include "sim/common/code_version.h"
 #include "sim/common/say.h"
+#include "sim/regress/calls.h"
 #include "sim/regress/step.h"
 #include "sim/regress/suite.h"
 
@@ -183,7 +184,10 @@ static int make_first_runs(sim_regress_outcome *outcome)
             may_skip |= outcome->form == SIM_REGRESS_QUICK && sim_regress_is_from_file(c);
         }
     }
-    int code = sim_step_run(outcome, trial, false);
+    /* Call tests come first: after a batch, Ctrl-C would only set a flag that they do not read. */
+    int code = sim_calls_run(outcome->items, &outcome->runs);
+    if (code == SIM_EXIT_DONE)
+        code = sim_step_run(outcome, trial, false);
     return code == SIM_EXIT_DONE ? sim_step_run(outcome, parts, may_skip) : code;
 }
 

@@ -6,6 +6,7 @@
 
 #include "models/config/config.h"
 #include "sim/engine/engine.h"
+#include "sim/regress/calls.h"
 #include "sim/regress/suite.h"
 #include "sim/scenario/shipped.h"
 #include "sim/scenario/value.h"
@@ -51,7 +52,9 @@ const sim_regress_case *sim_regress_case_of(const sim_regress_item *item, const 
 
 bool sim_regress_is_from_file(const sim_regress_case *c)
 {
-    return !c->plan || sim_config_section(c->plan->config, "policy")->variant->file != NULL;
+    if (!c->plan)
+        return c->skipped != NULL;
+    return sim_config_section(c->plan->config, "policy")->variant->file != NULL;
 }
 
 /* ---- the settings of the runs --------------------------------------------------------------- */
@@ -284,6 +287,28 @@ static void add_regress_item(set_reader s, GPtrArray *items, const char *file)
     g_ptr_array_add(items, s.item);
 }
 
+/* Add the call tests that the user has named, or all. */
+static void add_call_tests(const set_reader *s, GPtrArray *items)
+{
+    g_autoptr(GPtrArray) built_in = sim_suite_built_in();
+    const char *const *named = (const char *const *)s->choice->scenarios, *name;
+    for (size_t i = 0; (name = sim_calls_name_at(i)) != NULL; i++) {
+        if (named && !g_strv_contains(named, name))
+            continue;
+        sim_regress_item *item = g_new0(sim_regress_item, 1);
+        *item = (sim_regress_item){.name = g_strdup(name), .replications = 1,
+                                   .cases = g_ptr_array_new_with_free_func(regress_case_free)};
+        ANALYSIS_EACH(const char, label, built_in) {
+            if (!is_wanted_label(s, label) || !sim_calls_suit(label))
+                continue;
+            sim_regress_case *c = g_new0(sim_regress_case, 1);
+            c->label = g_strdup(label);
+            g_ptr_array_add(item->cases, c);
+        }
+        g_ptr_array_add(items, item);
+    }
+}
+
 /* The scenarios of the folder, and those of its subfolders that have a [regress] group themselves,
  * not just by `include`. */
 static GPtrArray *all_scenarios(void)
@@ -330,8 +355,10 @@ GPtrArray *sim_regress_items(const sim_regress_choice *choice, GPtrArray *errors
     }
     if (errors->len > before)
         return items;
+    const set_reader reader = {.choice = choice, .labels = labels, .errors = errors};
     ANALYSIS_EACH(const char, file, files)
-        add_regress_item((set_reader){.choice = choice, .labels = labels, .errors = errors}, items,
-                         file);
+        add_regress_item(reader, items, file);
+    if (choice->form == SIM_REGRESS_QUICK)
+        add_call_tests(&reader, items);
     return items;
 }

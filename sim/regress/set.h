@@ -15,14 +15,15 @@ typedef enum sim_regress_form {
 /* One scenario under one policy. */
 typedef struct sim_regress_case {
     char *label;                /* of the policy in the baseline */
-    sim_plan *plan;             /* NULL if the scenario's settings do not suit the policy */
+    sim_plan *plan;             /* NULL in a call test, or if the settings do not suit the policy */
     char *skipped;              /* why a policy from a file cannot run the scenario; or NULL */
     char **options;             /* the options of `mip6sim run` that repeat these runs */
 } sim_regress_case;
 
-/* A scenario to run. */
+/* A scenario or a call test (calls.h) to run. */
 typedef struct sim_regress_item {
-    char *file, *name;          /* name: of the baseline, fit for a file name */
+    char *file;                 /* NULL for a call test */
+    char *name;                 /* of the baseline, fit for a file name */
     char *skipped;              /* why the scenario is not run; may be NULL */
     GPtrArray *cases;           /* sim_regress_case */
     bool inherits_policies;     /* an included file lists them */

@@ -7,6 +7,7 @@
 #include "models/config/config.h"
 #include "models/config/groups.h"
 #include "sim/engine/nearest.h"
+#include "sim/regress/calls.h"
 #include "sim/runs/inputs.h"
 #include "sim/scenario/shipped.h"
 
@@ -20,6 +21,8 @@ static void add_unknown_name(const char *name, const GPtrArray *all, GPtrArray *
         const char *file = strrchr(g_ptr_array_index(all, i), '/') + 1;
         g_ptr_array_add(names, g_strndup(file, strlen(file) - strlen(".ini")));
     }
+    for (size_t i = 0; sim_calls_name_at(i); i++)
+        g_ptr_array_add(names, g_strdup(sim_calls_name_at(i)));
     g_ptr_array_add(errors, g_error_new(SIM_CONFIG_ERROR, SIM_ERROR_BAD, "the quick suite has no "
                                         "scenario `%s`%s (for other scenarios, omit --quick)",
                                         name, sim_name_hint(name, names)));
@@ -42,7 +45,7 @@ GPtrArray *sim_suite_files(char **names, GPtrArray *errors)
         char *file = sim_scenario_in(folder, *name, true);
         if (file)
             g_ptr_array_add(files, file);
-        else
+        else if (!sim_calls_has(*name))
             add_unknown_name(*name, all, errors);
     }
     return files;

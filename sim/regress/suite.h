@@ -11,7 +11,8 @@
 /* The name of the subdirectory for quick baselines, and of their form. */
 #define SIM_SUITE_NAME "quick"
 
-/* Paths of the suite's scenarios with these names; names NULL: all. Errors are appended. */
+/* Paths of the suite's scenarios with these names; names NULL: all. Names of call tests are
+ * passed over. Errors are appended. */
 GPtrArray *sim_suite_files(char **names, GPtrArray *errors);
 /* Is this file one of the suite's scenarios? */
 bool sim_suite_has(const char *file);

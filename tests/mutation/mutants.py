@@ -1,6 +1,6 @@
 """Finds the possible one-line faults (mutants) of a C file in clang's syntax tree, and draws some.
 
-Static tables, such as those of defaults, are not mutated.
+Assertions and static tables, such as those of defaults, are not mutated.
 """
 import dataclasses
 import json
@@ -192,7 +192,8 @@ class Source:
         node = path[-1]
         kind = node['kind']
         if (kind in ('ConstantExpr', 'EnumDecl', 'UnaryExprOrTypeTraitExpr')
-                or (kind == 'VarDecl' and node.get('storageClass') == 'static')):
+                or (kind == 'VarDecl' and node.get('storageClass') == 'static')
+                or (type_of(node) == 'void' and self.text_of(node).startswith('assert('))):
             return
         if self.is_macro(node):
             self.mutate_macro(path)

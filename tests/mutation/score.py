@@ -107,12 +107,13 @@ def probe(program, case):
 
 
 def spread_over_scenarios(cases):
-    """Puts one case of each scenario first, since cases of the same scenario notice alike."""
+    """Puts one case of each scenario first, since cases of the same scenario notice alike. Call
+    tests come before all scenarios, since they notice most."""
     seen = {}
 
     def turn(case):
         seen[case.scenario] = seen.get(case.scenario, 0) + 1
-        return seen[case.scenario]
+        return not case.scenario.endswith('-calls'), seen[case.scenario]
 
     return sorted(cases, key=turn)
 
