@@ -36,6 +36,10 @@ typedef struct model_fluid model_fluid;
 model_fluid *model_fluid_new(const model_settings *settings, uint32_t n_flows);
 void model_fluid_free(model_fluid *fluid);
 
+/* By what share of its maximum the demand changes after the warm-up, through a flash crowd, or the
+ * schedule, start or stop of a section. The section that changes most counts. (swing.c) */
+double model_fluid_demand_swing(const model_settings *settings);
+
 /* ---- flows (sampler.c) ----------------------------------------------------------------------- */
 
 /* The packets that a sample stands for: the members of sim_packet with these names. */

@@ -107,10 +107,13 @@ static double upper_barrier_ns(const queue *q)
     const model_fluid_service *v = &in->service;
     double place_ns = q->held_ns + in->crowding_ns;
     double top = v->limit_packets > 0 ? (double)v->limit_packets * place_ns : INFINITY;
-    if (model_fluid_is_limited_in_bytes(in))
+    double short_ns = q->short_ns;
+    if (model_fluid_is_limited_in_bytes(in)) {
         top = MAX(1, floor((double)v->limit_bytes / in->packet_bytes)) * in->packet_ns;
+        short_ns = 0;       /* A small packet takes less of such a buffer, not a whole place. */
+    }
     top += v->exponential ? in->packet_ns : -in->datagram_ns / 6;
-    return MAX(in->packet_ns, top - q->short_ns) + q->other_ns;
+    return MAX(in->packet_ns, top - short_ns) + q->other_ns;
 }
 
 /* Changes the workload by `by`. With this variance it may cross the nearer barrier on the way:
@@ -359,7 +362,15 @@ static uint32_t refused_now(queue *q, const sim_packet *packet, uint32_t class_i
     return packet->count - (uint32_t)CLAMP(room, 0, packet->count);
 }
 
-/* Until a flow has brought a rate, the first packet stands for all. */
+/* Until a flow has brought a rate, the first packet stands for all. That may be a small message,
+ * which would give a buffer in bytes the wrong size, so a larger packet of a flow replaces it. */
+static bool replaces_mean_packet(const model_fluid_arrivals *in, const sim_packet *packet)
+{
+    return in->packet_ns == 0 ||
+           (in->load == 0 && in->service.limit_bytes > 0 && packet->flow != SIM_NO_FLOW &&
+            packet->followers.n == 0 && sim_packet_bytes(packet) > in->packet_bytes);
+}
+
 static void assume_mean_packet(queue *q, const sim_packet *packet, int64_t work_ns)
 {
     model_fluid_arrivals *in = &q->in;
@@ -375,7 +386,7 @@ model_fluid_fate model_fluid_queue_take(queue *q, sim_packet *packet, int64_t wo
     const uint32_t class_index = model_fluid_class_of(in, packet);
     const int64_t most = in->service.limit_bytes > 0 ? in->service.limit_bytes : INT64_MAX;
     begin_step(q, &packet->followers, class_index);
-    if (in->packet_ns == 0)
+    if (replaces_mean_packet(in, packet))
         assume_mean_packet(q, packet, work_ns);
     if (!first)
         fate.refused = sim_packet_bytes(packet) > most ? packet->count      /* too large */

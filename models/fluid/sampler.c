@@ -11,8 +11,14 @@
 
 /* Limits of a batch: 1/PARTS of what the slowest queue serves in a `step`, MOST_STEPS times the
  * `step`, and 1/PARTS_OF_RUN of the run. A run that starts in the steady state is short and has no
- * transient to resolve, so it has fewer parts. */
+ * initial transient, so it has fewer parts. */
 enum { PARTS = 50, MOST_STEPS = 32, PARTS_OF_RUN = 40, PARTS_OF_STEADY_RUN = 10 };
+/* A batch gets the loss of the past step, so loss is booked half a step late. That cancels only
+ * while the demand is constant. If the demand swings by a share x, the measured time therefore has
+ * x * PARTS_PER_SWING steps, up to MOST_PARTS. */
+enum { PARTS_PER_SWING = 400, MOST_PARTS = 160 };
+/* A flow has one rate for a whole step, in which its schedule may change by this share. */
+static const double SCHEDULE_RESOLUTION = 0.05;
 /* After a change, the first step lasts 1/FIRST_PART of a `step`. Later ones last up to GROWTH times
  * as long as the time since the change. */
 enum { FIRST_PART = 64, GROWTH = 3 };
@@ -22,7 +28,8 @@ enum { JOINING_PART = 4 };
 typedef struct sampled_flow {
     int64_t appeared_ns;        /* when the flow's node last appeared; 0: there from the start */
     uint32_t span_us;           /* length of the current step; 0: queues have no rate for it */
-    uint32_t count;             /* packets of this step that belong to the next sample */
+    uint32_t packets;           /* of the current step; the last one is the next sample */
+    uint32_t count;             /* those of them that belong to the next sample */
 } sampled_flow;
 
 struct model_fluid {
@@ -30,7 +37,10 @@ struct model_fluid {
     GArray *failures;           /* int64_t: when agents fail and return, in order */
     guint next;                 /* index of the next element of `failures` */
     int64_t longest_ns;         /* of any step */
+    int64_t longest_measured_ns;        /* of a step after the warm-up */
+    int64_t longest_waiting_ns;         /* of a step of a node that has no binding */
     int64_t warm_up_ns;
+    bool sends_single_packets;          /* a step of one packet gives the queues no rate */
     sampled_flow flows[];
 };
 
@@ -38,6 +48,17 @@ static gint compare_times(gconstpointer a, gconstpointer b)
 {
     int64_t x = *(const int64_t *)a, y = *(const int64_t *)b;
     return (x > y) - (x < y);
+}
+
+static void resolve_swing_of_demand(model_fluid *fluid, const model_settings *s)
+{
+    const int64_t parts = MIN((int64_t)(model_fluid_demand_swing(s) * PARTS_PER_SWING), MOST_PARTS);
+    const int64_t measured_ns = s->scenario->duration_ns - s->scenario->warm_up_ns;
+    fluid->longest_measured_ns = parts > 0 ? measured_ns / parts : MODEL_FLUID_LONGEST_NS;
+    /* Such short steps may hold just one packet of a slow flow. A full queue prefers single packets
+     * to the fluid, so with several sections they would shift loss from one to another. */
+    fluid->sends_single_packets =
+        fluid->longest_measured_ns < fluid->longest_ns && !model_settings_traffic(s, 1);
 }
 
 model_fluid *model_fluid_new(const model_settings *s, uint32_t n_flows)
@@ -48,6 +69,9 @@ model_fluid *model_fluid_new(const model_settings *s, uint32_t n_flows)
     fluid->outlets = model_fluid_outlets_new();
     int64_t parts = model_start_is_steady(s) ? PARTS_OF_STEADY_RUN : PARTS_OF_RUN;
     fluid->longest_ns = MIN(s->scenario->duration_ns / parts, MODEL_FLUID_LONGEST_NS);
+    resolve_swing_of_demand(fluid, s);
+    /* The router holds the packets of such a node for a few of these intervals only. */
+    fluid->longest_waiting_ns = s->home_link->neighbour.retrans_ns;
     fluid->warm_up_ns = s->scenario->warm_up_ns;
     fluid->failures = g_array_new(FALSE, FALSE, sizeof(int64_t));
     for (size_t i = 0; i < s->n_failures; i++) {
@@ -159,9 +183,15 @@ static int64_t longest_step_ns(const model_fluid *fluid, const model_fluid_flow 
     int64_t ns = MIN(least_ns + GROWTH * (now - c->begins_ns), MOST_STEPS * step_ns);
     ns = MIN(ns, fluid->longest_ns);
     ns = MIN(ns, least_ns + (now - c->failed_ns) / 8);
+    ns = MIN(ns, MAX(MAX(least_ns, fluid->longest_measured_ns), fluid->warm_up_ns - now));
+    if (f->clock) {
+        int64_t until_ns = model_schedule_changed_ns(f->clock, now, now + ns, SCHEDULE_RESOLUTION);
+        ns = MIN(ns, MAX(least_ns, until_ns - now));
+    }
     /* The fate of a new node's packets changes when it registers, at a time that is not known in
      * advance. This does not matter long before the end of the warm-up. */
-    int64_t joining_ns = least_ns + (now - c->begins_ns) / JOINING_PART;
+    int64_t joining_ns =
+        least_ns + MIN((now - c->begins_ns) / JOINING_PART, fluid->longest_waiting_ns);
     if (joining_ns < ns && now + ns >= fluid->warm_up_ns && f->appears_ns == 0 &&
         f->awaits_binding(f->flow))
         ns = joining_ns;
@@ -208,8 +238,10 @@ model_batch model_fluid_sample(model_fluid *fluid, const model_fluid_flow *f, mo
     *next_ns = at;
     /* If each packet is a sample, queues get the variance of the flow from the packets themselves.
      * With an arrival rate they would add it a second time. */
-    if (f->largest_batch == 1)
+    if (f->largest_batch == 1 || (most == 1 && has_random_gaps(f) && fluid->sends_single_packets)) {
+        own->span_us = own->packets = own->count = 0;
         return batch;
+    }
     double part = n * share_of_first(fluid, &c, now, at);
     if (at > f->ends_ns && now < f->ends_ns) {      /* this is the last sample */
         n = (uint32_t)((double)n * (double)(f->ends_ns - now) / (double)(at - now));
@@ -221,6 +253,7 @@ model_batch model_fluid_sample(model_fluid *fluid, const model_fluid_flow *f, mo
     }
     uint32_t nearer = own->span_us > 0 ? MIN((uint32_t)part, SIM_MOST_PACKETS - batch.count) : 0;
     batch.count += nearer;
+    own->packets = n;
     own->count = n - nearer;
     own->span_us = n > 0 ? (uint32_t)(MIN(at - now, MODEL_FLUID_LONGEST_NS) / 1000) : 0;
     batch.followers = (sim_followers){
@@ -235,14 +268,9 @@ int64_t model_fluid_next_unsampled_ns(const model_fluid *fluid, const model_flui
                                       int64_t now)
 {
     const model_flow *flow = f->flow;
-    int64_t span_ns = fluid->flows[f->index].span_us * INT64_C(1000);
-    if (span_ns == 0 || flow->next_ns == SIM_NEVER)
-        return SIM_NEVER;
-    int64_t source_ns = source_clock_ns(f, flow->next_ns) -
-                        source_clock_ns(f, flow->next_ns - span_ns);
-    /* The last packet of the step is the next sample. */
-    int64_t unsampled = (source_ns + flow->interval_ns / 2) / flow->interval_ns - 1;
-    if (unsampled <= 0)
+    const sampled_flow *own = &fluid->flows[f->index];
+    const int64_t span_ns = own->span_us * INT64_C(1000), unsampled = (int64_t)own->packets - 1;
+    if (span_ns == 0 || flow->next_ns == SIM_NEVER || unsampled <= 0)
         return SIM_NEVER;
     uint64_t bits = model_identity_at(~flow->identities, (uint64_t)now);
     if (has_random_gaps(f))

@@ -78,6 +78,34 @@ double model_schedule_share(const model_schedule *s, int64_t run_ns)
     return p->share + slope(s, p) * (double)(run_ns - p->run_ns);
 }
 
+void model_schedule_range(const model_schedule *s, int64_t from_ns, int64_t to_ns, double *least,
+                          double *most)
+{
+    const double first = model_schedule_share(s, from_ns), last = model_schedule_share(s, to_ns);
+    *least = fmin(first, last);
+    *most = fmax(first, last);
+    for (const point *p = schedule_point_at(s, from_ns, false);
+         !is_last(s, p) && p[1].run_ns < to_ns; p++) {
+        *least = fmin(*least, p[1].share);
+        *most = fmax(*most, p[1].share);
+    }
+}
+
+int64_t model_schedule_changed_ns(const model_schedule *s, int64_t from_ns, int64_t to_ns,
+                                  double by)
+{
+    const double first = model_schedule_share(s, from_ns);
+    for (const point *p = schedule_point_at(s, from_ns, false);
+         !is_last(s, p) && p->run_ns < to_ns; p++) {
+        if (fabs(p[1].share - first) <= by)
+            continue;
+        const double share = first + copysign(by, p[1].share - first);
+        const double part = (share - p->share) / (p[1].share - p->share);
+        return MIN(p->run_ns + (int64_t)(part * (double)(p[1].run_ns - p->run_ns)), to_ns);
+    }
+    return to_ns;
+}
+
 int64_t model_schedule_source_ns(const model_schedule *s, int64_t run_ns)
 {
     const point *p = schedule_point_at(s, run_ns, false);

@@ -109,12 +109,10 @@ class Cases:
             "unequal agents": "",
             "sites": f"{FIXED}; {ROOM}; policy.spill=70 %; policy.reserve=300 %",
             "site traffic": f"{FIXED}; {ROOM}; {self.second_traffic}; traffic x.site=b",
-            # Long steps add to the delay of waiting nodes, and a long run has the longest steps.
-            "session limit": f"home-agents.max-bindings={self.nodes // 5}"
-                             + ("; traffic.step=1 s" if BRIEF in self.side.options else ""),
-            # The peak ends before the run does, since fluid mode misses loss in the last step.
-            "schedule": f"traffic.schedule=0 s 70 %, {at(0)} 70 %, {at(20)} 130 %, {at(28)} 130 %, "
-                        f"{at(36)} 85 %",
+            "session limit": f"home-agents.max-bindings={self.nodes // 5}",
+            "schedule": f"traffic.schedule=0 s 40 %, {at(0)} 40 %, {at(30)} 130 %",
+            "schedule with a peak": f"traffic.schedule=0 s 70 %, {at(0)} 70 %, {at(20)} 130 %, "
+                                    f"{at(28)} 130 %, {at(36)} 85 %",
             "crash": f"{self.fail('crash')}; failure f.until={at(25)}",
             "crash under fair": f"{self.fail('crash')}; policy=fair; traffic.load=70 %",
             "site failure": f"{FIXED}; {ROOM}; traffic.load=50 %; "
