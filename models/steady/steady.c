@@ -13,6 +13,8 @@
 
 #include "models/steady/steady.h"
 
+#include <math.h>
+
 #include "models/config/config_nodes.h"
 #include "models/config/start.h"
 #include "models/hosts/mn_host.h"
@@ -89,11 +91,32 @@ static void steady_fill(steady_past *p)
     }
 }
 
+/* If each session replaced exactly one, a network whose agents are all at their spill-over
+ * thresholds would always have a single vacancy, and each session would take it, however distant.
+ * The real number of sessions varies by about its square root, so with sites that many end
+ * together. */
+static uint64_t steady_endings_at_once(const steady_past *p)
+{
+    const bool has_sites = p->steady->places->run->settings->sites != NULL;
+    return has_sites ? (uint64_t)ceil(sqrt(p->transient->len)) : 1;
+}
+
+static void steady_end_sessions(const steady_past *p, sim_stream endings, uint64_t n)
+{
+    for (uint64_t i = 0; i < n; i++)
+        model_cluster_depart(p->steady->cluster, steady_pick(p->transient, &endings));
+}
+
 static void steady_turn_over(steady_past *p, sim_stream *endings)
 {
+    const uint64_t at_once = steady_endings_at_once(p);
+    const uint64_t all = (uint64_t)TURNOVERS * p->transient->len;
     uint64_t i = 0;
     for (uint64_t tick = 1; tick <= (uint64_t)TURNOVERS * p->ticks; tick++) {
         for (; i < p->transient->len * tick / p->ticks; i++) {
+            if (i % at_once == 0)
+                steady_end_sessions(p, *endings, MIN(at_once, all - i));
+            /* A place may be picked twice among the sessions that end together. */
             uint32_t node = steady_pick(p->transient, endings);
             model_cluster_depart(p->steady->cluster, node);
             p->later[node]--;
