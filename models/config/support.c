@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "models/config/config_nodes.h"
+#include "models/config/support_conditions.h"
 #include "models/traffic/traffic.h"
 
 /* ---- declarations ---------------------------------------------------------------------------- */
@@ -187,6 +188,33 @@ model_herding model_herding_of(const model_settings *s)
         if (row->herding > most && has_feature(s, &use, row))
             most = row->herding;
     return most;
+}
+
+bool model_policy_evens_out(const model_settings *s)
+{
+    g_auto(keys_in_use) use = keys_in_use_of(s->config);
+    bool any = false;
+    size_t n;
+    const model_feature *rows = model_features(&n);
+    for (const model_feature *row = rows; row < rows + n; row++)
+        any |= row->evens_out && has_feature(s, &use, row);
+    return any;
+}
+
+/* The row of a rule follows that of its policy, and takes precedence. */
+model_reach model_reach_of(const model_settings *s)
+{
+    g_auto(keys_in_use) use = keys_in_use_of(s->config);
+    model_reach reach = {0};
+    size_t n;
+    const model_feature *rows = model_features(&n);
+    for (const model_feature *row = rows; !model_has_policy_file(s) && row < rows + n; row++) {
+        const model_reach *own = &row->reach;
+        if ((own->spill_over_key || own->is_nearest_only || own->remedy) &&
+            has_feature(s, &use, row))
+            reach = *own;
+    }
+    return reach;
 }
 
 bool model_is_approximated(const model_settings *s, model_approximation approximation)

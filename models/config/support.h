@@ -10,6 +10,8 @@
 /* Each note that doubts an approximation begins with these words, so that readers of a results
  * file can find it. */
 #define MODEL_UNRELIABLE "the results are unreliable: "
+/* The beginning of the note that asks for a larger sample, which `plan` takes by itself. */
+#define MODEL_SMALL_SAMPLE MODEL_UNRELIABLE "a sample of this size"
 
 typedef enum model_approximation {
     MODEL_FLUID,            /* `step` of [traffic] */
@@ -50,6 +52,13 @@ typedef enum model_herding {
     MODEL_HERDS
 } model_herding;
 
+/* When does a policy choose an agent of another site? All 0: it may do so at any time. */
+typedef struct model_reach {
+    const char *spill_over_key;     /* only above the load that this key of [policy] sets */
+    bool is_nearest_only;           /* never, while a nearer agent can serve */
+    const char *remedy;             /* a setting that keeps nodes at their site; may be NULL */
+} model_reach;
+
 typedef struct model_feature {
     const char *name;
     struct {
@@ -63,7 +72,10 @@ typedef struct model_feature {
     /* Does the scenario have the feature? If this is NULL, it has it if one of the keys differs
      * from its default, or selects a model or a policy. */
     bool (*applies)(const model_settings *settings);
-    model_herding herding;      /* for the rows of policies; see model_start_note */
+    /* The rest is for the rows of policies. */
+    bool evens_out;             /* it corrects random differences between the agents' loads */
+    model_herding herding;      /* see model_start_note */
+    model_reach reach;          /* see model_backhaul_warnings */
 } model_feature;
 
 /* Static storage. */
@@ -73,3 +85,6 @@ const model_feature *model_features(size_t *n);
 const model_feature *model_feature_of(const sim_group *group, const char *key, const char *value);
 /* The most that any feature of the scenario herds. */
 model_herding model_herding_of(const model_settings *settings);
+/* What the table declares of the scenario's policy. */
+bool model_policy_evens_out(const model_settings *settings);
+model_reach model_reach_of(const model_settings *settings);

@@ -3,7 +3,6 @@
 #include "models/config/support_conditions.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "models/config/config_ipsec.h"
 #include "models/config/config_nodes.h"
@@ -188,18 +187,13 @@ bool model_has_silent_departures(const model_settings *s)
     return s->mobile_nodes->session_ns > 0 && !s->mobile_nodes->session_goodbye;
 }
 
-static bool is_moving_section(const sim_section *mobility)
-{
-    return strcmp(mobility->variant->name, "static") != 0;
-}
-
 /* Sessions that never end have no warm-up that is long enough. */
 bool model_has_travel_between_sites(const model_settings *s)
 {
     const int64_t session_ns = s->mobile_nodes->session_ns;
-    bool moves = is_moving_section(s->mobility);
+    bool moves = !model_mobility_is_static(s->mobility);
     for (uint32_t i = 0; i < s->n_classes; i++)
-        moves |= is_moving_section(s->classes[i].section);
+        moves |= !model_mobility_is_static(s->classes[i].section);
     return s->sites && moves && (session_ns == 0 || s->scenario->warm_up_ns < session_ns);
 }
 

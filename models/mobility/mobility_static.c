@@ -84,9 +84,14 @@ static const model_mobility_class static_class = {
     .next = static_next,
 };
 
+bool model_mobility_is_static(const sim_section *section)
+{
+    return section->variant->impl == &static_class;
+}
+
 bool model_mobility_is_by_cell(const sim_section *section)
 {
-    return section->variant->impl == &static_class &&
+    return model_mobility_is_static(section) &&
            ((const static_config *)section->variant_data)->placement == PLACE_CELLS;
 }
 
