@@ -3,10 +3,15 @@
 
 #include "models/weaknesses.h"
 
+#include <math.h>
+
 #include "models/config/config_nodes.h"
 #include "models/config/config_sites.h"
+#include "models/config/config_system.h"
 #include "models/config/start.h"
 #include "models/config/support.h"
+#include "models/config/support_conditions.h"
+#include "models/fluid/fluid.h"
 #include "models/hosts/ha_host.h"
 
 static bool is_redundancy_message(unsigned message)
@@ -63,12 +68,55 @@ static bool has_mixed_packet_sizes(const model_settings *s)
     return false;
 }
 
+/* A cost per packet matters only if the packets differ in size. */
 static bool has_packet_limit_with_byte_buffer(const model_places *places)
 {
+    const bool is_mixed = has_mixed_packet_sizes(places->run->settings);
     bool any = false;
-    for (uint32_t i = 0; i < places->n_agents; i++)
-        any |= places->agents[i].queue.by_packets && places->agents[i].queue_config.limit_bytes > 0;
+    for (uint32_t i = 0; i < places->n_agents; i++) {
+        const model_ha_queue_config *c = &places->agents[i].queue_config;
+        any |= c->limit_bytes > 0 &&
+               (places->agents[i].queue.by_packets || (is_mixed && c->per_packet_ns > 0));
+    }
     return any;
+}
+
+/* A section is packet-level in effect if its batches have only one packet. Probes are too light to
+ * displace other traffic. */
+static bool mixes_packets_with_fluid(const model_settings *s)
+{
+    bool has_packets = false, has_fluid = false;
+    const sim_section *traffic;
+    for (size_t i = 0; (traffic = model_settings_traffic(s, i)); i++) {
+        const model_traffic_settings *t = traffic->base;
+        const bool is_fluid = t->step_ns > 0 && model_fluid_largest_batch(s, t) > 1;
+        has_fluid |= is_fluid;
+        has_packets |= !is_fluid && !t->probe;
+    }
+    return has_packets && has_fluid;
+}
+
+static bool has_fragments(const model_settings *s)
+{
+    const sim_section *traffic;
+    bool any = false;
+    for (size_t i = 0; (traffic = model_settings_traffic(s, i)); i++)
+        any |= ((const model_traffic_settings *)traffic->base)->packet_bytes >
+               model_settings_inner_mtu(s);
+    return any;
+}
+
+/* A policy that reacts to queue lengths amplifies small errors in what full queues drop. */
+static bool misleads_policy(const model_weaknesses *counts, const model_places *places)
+{
+    static const double LOSS_WITH_SIGNALLING = 0.04, LOSS_WITH_FRAGMENTS = 0.1;
+    const model_settings *s = places->run->settings;
+    const uint64_t dropped = counts->dropped_at_agents + counts->dropped_at_links;
+    if (!model_has_reassignment_by_queue(s))
+        return false;
+    return (!s->home_agents->signalling_priority &&
+            exceeds_share_of_traffic(dropped, places, LOSS_WITH_SIGNALLING)) ||
+           (has_fragments(s) && exceeds_share_of_traffic(dropped, places, LOSS_WITH_FRAGMENTS));
 }
 
 /* Packets for a node without an agent wait for seconds while the router resolves its address. How
@@ -87,17 +135,40 @@ static bool has_slow_sessions_without_agent(const model_weaknesses *counts,
            exceeds_share_of_traffic(totals->lost - MIN(totals->lost, dropped), places, share);
 }
 
-static void note_fluid_weaknesses(const model_weaknesses *counts, const model_places *places,
-                                  void (*line)(void *user, const char *text), void *user)
+/* The relative standard deviation that a sample adds to the load of an agent, if sessions are
+ * placed at random. */
+static double deviation_of_sample(const model_settings *s)
 {
+    const double sessions = model_nodes_simulated(s->config) / s->n_agents;
+    return sqrt((1 - 1 / (double)s->mobile_nodes->scale) / sessions);
+}
+
+/* At full load, a normal deviation loses 0.4 times as much of the traffic on average. */
+static bool sample_explains_loss(const model_weaknesses *counts, const model_places *places)
+{
+    static const double NEGLIGIBLE_LOSS = 0.001, MEAN_EXCESS = 0.4;
+    const double most = MEAN_EXCESS * deviation_of_sample(places->run->settings);
+    return exceeds_share_of_traffic(counts->dropped_at_agents, places, NEGLIGIBLE_LOSS) &&
+           !exceeds_share_of_traffic(counts->dropped_at_agents, places, most);
+}
+
+static bool sample_distorts_balance(const model_settings *s)
+{
+    static const double MOST_DEVIATION = 0.04;
+    return s->n_agents > 1 && deviation_of_sample(s) > MOST_DEVIATION && !model_policy_evens_out(s);
+}
+
 #define CHECK_FLUID "`compare --check-fluid` tests the results"
-    static const double MANY_REGISTRATIONS = 0.2, MUCH_LOSS = 0.1;
-    if (drops_signalling(counts, MANY_REGISTRATIONS))
-        line(user, MODEL_UNRELIABLE "full queues dropped signalling, and fluid mode only estimates "
-                   "which messages they drop. Set home-agents.signalling-priority = on. "
-                   CHECK_FLUID);
+
+/* How full queues treat the packets of flows. */
+static void note_fluid_queues(const model_weaknesses *counts, const model_places *places,
+                              void (*line)(void *user, const char *text), void *user)
+{
+    static const double SOME_LOSS = 0.01, MUCH_LOSS = 0.1;
+    const model_settings *s = places->run->settings;
+    const uint64_t dropped = counts->dropped_at_agents + counts->dropped_at_links;
     if (exceeds_share_of_traffic(counts->dropped_at_links, places, MUCH_LOSS) &&
-        has_links_in_series(places->run->settings) && has_mixed_packet_sizes(places->run->settings))
+        has_links_in_series(s) && has_mixed_packet_sizes(s))
         line(user, MODEL_UNRELIABLE "packets of different sizes saturated one of several links in "
                    "series, and fluid mode may underestimate the loss behind it. " CHECK_FLUID);
     if (exceeds_share_of_traffic(counts->dropped_at_agents, places, MUCH_LOSS) &&
@@ -105,27 +176,59 @@ static void note_fluid_weaknesses(const model_weaknesses *counts, const model_pl
         line(user, MODEL_UNRELIABLE "an agent with a buffer in bytes was far above its limit in "
                    "packets per second, and fluid mode may underestimate the delay there. "
                    CHECK_FLUID);
+    if (exceeds_share_of_traffic(dropped, places, SOME_LOSS) && mixes_packets_with_fluid(s))
+        line(user, MODEL_UNRELIABLE "packet-level and fluid traffic shared full queues, where "
+                   "fluid mode drops too much of the fluid. Give each section a `step` in which "
+                   "the slowest queue serves at least 100 of its packets. " CHECK_FLUID);
 }
 
-void model_weaknesses_notes(const model_weaknesses *counts, const model_places *places,
-                            void (*line)(void *user, const char *text), void *user)
+/* How full queues affect the protocols and the policy. */
+static void note_fluid_protocols(const model_weaknesses *counts, const model_places *places,
+                                 void (*line)(void *user, const char *text), void *user)
+{
+    static const double MANY_REGISTRATIONS = 0.35, MANY_WITH_FAILURES = 0.2, FAILOVER_LOSS = 0.25;
+    const model_settings *s = places->run->settings;
+    if (drops_signalling(counts, s->n_failures > 0 ? MANY_WITH_FAILURES : MANY_REGISTRATIONS))
+        line(user, MODEL_UNRELIABLE "full queues dropped signalling, and fluid mode only estimates "
+                   "which messages they drop. Set home-agents.signalling-priority = on. "
+                   CHECK_FLUID);
+    if (misleads_policy(counts, places))
+        line(user, MODEL_UNRELIABLE "full queues dropped signalling or fragments, which fluid mode "
+                   "only estimates, and the policy reacts to queue lengths. Set "
+                   "home-agents.signalling-priority = on, and avoid fragmentation. " CHECK_FLUID);
+    if (exceeds_share_of_traffic(counts->dropped_at_agents, places, FAILOVER_LOSS) &&
+        s->n_failures > 0 && s->system->kind != MODEL_SYSTEM_NONE)
+        line(user, MODEL_UNRELIABLE "agents were heavily overloaded in a run with a failover, and "
+                   "fluid mode may underestimate the outages. " CHECK_FLUID);
+}
+
+static void note_sample_weaknesses(const model_weaknesses *counts, const model_places *places,
+                                   void (*line)(void *user, const char *text), void *user)
 {
     static const double SOME_REGISTRATIONS = 0.02, SOME_LOSS = 0.01;
-    const model_settings *s = places->run->settings;
-    if (model_is_approximated(s, MODEL_FLUID))
-        note_fluid_weaknesses(counts, places, line, user);
-    if (model_is_approximated(s, MODEL_SAMPLE) && drops_signalling(counts, SOME_REGISTRATIONS))
+    if (drops_signalling(counts, SOME_REGISTRATIONS))
         line(user, MODEL_UNRELIABLE "full queues dropped signalling, and a sample of sessions has "
                    "smaller bursts of signalling than all sessions. Set "
                    "home-agents.signalling-priority = on, or mobile-nodes.scale = 1. "
                    "--check-fluid tests only fluid mode");
-    if (model_is_approximated(s, MODEL_SAMPLE) &&
-        has_slow_sessions_without_agent(counts, places, SOME_LOSS))
+    if (has_slow_sessions_without_agent(counts, places, SOME_LOSS))
         line(user, MODEL_UNRELIABLE "sessions that send less than a packet per second were without "
                    "an agent, and a sample underestimates their delay. Loss and load are not "
                    "affected; for delay, set mobile-nodes.scale = 1");
-    if (!model_start_is_steady(s))
-        return;
+    if (sample_explains_loss(counts, places))
+        line(user, MODEL_SMALL_SAMPLE ", whose load varies more than that of all sessions, may "
+                   "alone have caused the loss at the agents. Lower mobile-nodes.scale, and see "
+                   "whether the loss remains");
+    if (sample_distorts_balance(places->run->settings))
+        line(user, MODEL_SMALL_SAMPLE " overstates the peak load by several percent, because the "
+                   "policy does not even out its random placement. Lower mobile-nodes.scale until "
+                   "each agent has 625 simulated sessions");
+}
+
+static void note_steady_start_weaknesses(const model_weaknesses *counts, const model_places *places,
+                                         void (*line)(void *user, const char *text), void *user)
+{
+    static const double SOME_REGISTRATIONS = 0.02, SOME_LOSS = 0.01;
     if (drops_signalling(counts, SOME_REGISTRATIONS))
         line(user, MODEL_UNRELIABLE "full queues dropped signalling, which steady-start assumes "
                    "never happened before. Set home-agents.signalling-priority = on, or use a "
@@ -133,4 +236,18 @@ void model_weaknesses_notes(const model_weaknesses *counts, const model_places *
     if (exceeds_share_of_traffic(counts->dropped_at_links, places, SOME_LOSS))
         line(user, MODEL_UNRELIABLE "a link was saturated, but steady-start places sessions as if "
                    "agents carried all their traffic. Use a warm-up of several session lengths");
+}
+
+void model_weaknesses_notes(const model_weaknesses *counts, const model_places *places,
+                            void (*line)(void *user, const char *text), void *user)
+{
+    const model_settings *s = places->run->settings;
+    if (model_is_approximated(s, MODEL_FLUID)) {
+        note_fluid_protocols(counts, places, line, user);
+        note_fluid_queues(counts, places, line, user);
+    }
+    if (model_is_approximated(s, MODEL_SAMPLE))
+        note_sample_weaknesses(counts, places, line, user);
+    if (model_start_is_steady(s))
+        note_steady_start_weaknesses(counts, places, line, user);
 }

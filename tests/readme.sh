@@ -17,6 +17,7 @@
 # `make check-long`.
 #
 #   # exits N                     at the end of a command: it must exit with N, not 0
+#   # warns                       at the end of a command: it must call its results unreliable; no other command may
 #   Save it as `FILE`             in the text: the next block becomes FILE
 #   Add this to `FILE`            the next block is appended to it
 #
@@ -148,6 +149,14 @@ output_is_shown() {
     [ "$(awk -v from="$1" 'FNR > from && /^```(sh|output)$/ {print; exit}' "$top/$page")" = '```output' ]
 }
 
+# warns_as_marked COMMAND: its output has the warning about an approximation if, and only if, the command is marked.
+warns_as_marked() {
+    local marked=0 warned=0
+    [[ $1 != *'# warns' ]] || marked=1
+    [[ $(tr -s '\n\0 ' ' ' <"$work/log") != *'he results are unreliable:'* ]] || warned=1
+    [ $marked = $warned ]
+}
+
 try_commands() {
     local line command want got
     while IFS=$'\t' read -r line command; do
@@ -167,6 +176,11 @@ try_commands() {
         if [ "$got" != "${want:-0}" ]; then
             echo "$page:$line: exit $got, expected ${want:-0}: $command"
             tail -n 20 "$work/log"
+            return 1
+        fi
+        if ! warns_as_marked "$command"; then
+            echo "$page:$line: a command must warn of unreliable results if, and only if, it ends in \`# warns\`: $command"
+            grep -A 3 unreliable "$work/log"
             return 1
         fi
         cat "$work/log" >>"$work/printed"

@@ -17,7 +17,7 @@ typedef struct capacity_use {
     capacity_resource resource;
     double load;
     const char *link_section;   /* for CAPACITY_LINK: "site", "access" ...; static */
-    const char *site;           /* for the link of a site; borrowed from the try */
+    const char *site;           /* for the link of a site; borrowed from the capacity_try */
 } capacity_use;
 
 /* The resource with the highest utilisation in the runs of a try. */

@@ -158,7 +158,8 @@ static void turn_into_crash(const capacity_setup *s, guint policy, const model_s
     g_autoptr(sim_config) config = parse_with_overrides(s, policy, overrides);
     model_settings *cancelled = config ? model_settings_new(config, NULL) : NULL;
     t->recovery = g_new0(capacity_recovery, 1);
-    if (cancelled)      /* otherwise reading the try reports the errors */
+    /* If the overrides are invalid, the caller reports the errors when it reads them again. */
+    if (cancelled)
         t->recovery->crash = capacity_add_crash(cancelled, t->failure, recovery_ns, overrides);
     t->recovery->crash.has_events |= t->network->has_trace;
     model_settings_free(cancelled);

@@ -45,7 +45,8 @@ typedef struct capacity_recovery {
     double watched_s;
 } capacity_recovery;
 
-/* A value with one failure. It owns its members. */
+/* A "try" is one value of the varied key with one failure, together with its runs and their
+ * verdict. It owns its members. */
 typedef struct capacity_try {
     guint index;                /* of the value */
     const char *value;          /* borrowed */
@@ -148,7 +149,7 @@ capacity_try *capacity_try_new(const capacity_question *question, guint index,
                                const capacity_failure *failure);
 void capacity_try_free(capacity_try *t);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(capacity_try, capacity_try_free)
-/* Takes ownership of the try. */
+/* Takes ownership of `t`. */
 void capacity_add(capacity_policy *policy, capacity_try *t);
 /* Removes the tries of a value. */
 void capacity_forget(capacity_policy *policy, guint index);

@@ -112,7 +112,8 @@ void capacity_read_run(analysis_results *results, capacity_try *t, int64_t run_i
         read_outage(results, t, run_id);
     if (!t->unreliable)
         t->unreliable = analysis_text(results, "SELECT text FROM note WHERE run_id = %"
-            G_GINT64_FORMAT " AND text GLOB '" MODEL_UNRELIABLE "*'", run_id);
+            G_GINT64_FORMAT " AND text GLOB '" MODEL_UNRELIABLE "*'"
+            " AND text NOT GLOB '" MODEL_SMALL_SAMPLE "*'", run_id);
     if (t->run_ids->len > 1)
         return;
     t->events = (int64_t)analysis_number(results, "SELECT events FROM run WHERE run_id = %"
