@@ -24,6 +24,7 @@ typedef struct agent_line {
 typedef struct agent_view {
     guint n;                    /* columns */
     bool by_name;
+    bool brief;                 /* omit the shares of time that qualify a line */
     GPtrArray *distributions, *lines;
     guint pools;                /* number of different pools */
     double window_s;
@@ -31,16 +32,10 @@ typedef struct agent_view {
 
 /* ---- lines -------------------------------------------------------------------------------- */
 
-static const char *capacity_words(const analysis_pool *pool)
-{
-    return pool->capacity_bps > 0 ? analysis_value_text(ANALYSIS_RATE, pool->capacity_bps)
-                                  : "unlimited";
-}
-
 static const char *pool_words(const analysis_pool *pool)
 {
     return analysis_print("%s%s%u x %s", pool->site ? pool->site : "", pool->site ? ", " : "",
-                          pool->size, capacity_words(pool));
+                          pool->size, pool->capacity_text);
 }
 
 static const char *rank_words(const analysis_pool *pool, guint rank)
@@ -184,7 +179,10 @@ static void add_line_rows(const agent_view *v, const agent_line *line, analysis_
         in_service[i] = line->ranks[i] && v->window_s > 0 ? line->ranks[i]->in_service : NAN;
         partly = partly || in_service[i] < 1;
     }
-    if (partly && (load || q == ANALYSIS_RANKED_NODES))
+    if (partly && v->brief)
+        g_array_index(rows, analysis_table_row, rows->len - 1).label =
+            analysis_print("%s, if in service", line->label);
+    else if (partly && (load || q == ANALYSIS_RANKED_NODES))
         add_time_row(rows, "time in service", true, in_service, v->n);
 }
 
@@ -202,7 +200,7 @@ static void add_summary_rows(const agent_view *v, GArray *rows)
     }
     ANALYSIS_EACH(const agent_line, line, v->lines)
         limits = limits || line->limited;
-    if (limits && measured)
+    if (limits && measured && !v->brief)
         add_time_row(rows, "time any is overloaded", false, overloaded, v->n);
     if (absences)
         add_time_row(rows, "time any is out of service", false, incomplete, v->n);
@@ -213,7 +211,7 @@ static void add_summary_rows(const agent_view *v, GArray *rows)
 static const char *agent_heading(const agent_view *v, analysis_ranked q, bool bindings)
 {
     static const char *const subjects[] = {"offered load", "mobile nodes", "peak queue, packets",
-                                           "packets lost"};
+                                           "packets lost, signalling included"};
     const char *subject = q == ANALYSIS_RANKED_NODES && bindings ? "bindings, stale ones included"
                                                                  : subjects[q];
     if (q == ANALYSIS_RANKED_LOAD && ((const agent_line *)v->lines->pdata[0])->limited)
@@ -262,6 +260,7 @@ GPtrArray *analysis_load_table(analysis_results *r, analysis_runs *const *column
 {
     GPtrArray *tables = g_ptr_array_new_with_free_func(agent_table_free);
     agent_view v = view_of(r, columns, n, false);
+    v.brief = true;
     add_load_table(tables, &v, most_agents);
     view_clear(&v);
     return tables;

@@ -69,8 +69,8 @@ static analysis_pool **make_pools(analysis_distribution *d, const GPtrArray *age
         analysis_pool *pool = g_hash_table_lookup(known, key);
         if (!pool) {
             pool = g_new0(analysis_pool, 1);
-            *pool = (analysis_pool){a->site, g_intern_string(a->name), a->server.capacity_bps, 0,
-                                    NULL};
+            *pool = (analysis_pool){a->site, g_intern_string(a->name), a->server.capacity_bps,
+                                    analysis_capacity_text(&a->server), 0, NULL};
             g_ptr_array_add(d->pools, pool);
         }
         g_hash_table_insert(known, key, pool);

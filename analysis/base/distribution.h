@@ -35,6 +35,7 @@ typedef struct analysis_pool {
     const char *site;           /* interned, or NULL */
     const char *name;           /* of its first agent; interned */
     double capacity_bps;        /* of each agent; 0: unlimited */
+    const char *capacity_text;  /* see analysis_capacity_text */
     guint size;
     analysis_rank *ranks;       /* `size` of them, the most loaded first */
 } analysis_pool;

@@ -474,8 +474,9 @@ static void put_summary_title(analysis_results *r, const analysis_style *style, 
         " group_concat(DISTINCT seed), count(*), iif(count(*) > 1, 's', ''),"
         " coalesce(max(simulated_ns) / 1e9, 0), coalesce(sum(events) / 1e6, 0),"
         " coalesce(sum(wall_seconds), 0)) FROM run WHERE run_id IN (%s)", clock, ids);
-    g_string_append_printf(out, "%s%s%s: %s\n\n", style->colour ? "\033[1m" : "", scenario,
-                           style->colour ? "\033[0m" : "", text ? text : "");
+    g_string_append_printf(out, "%s%s%s: %s\n%s", style->colour ? "\033[1m" : "", scenario,
+                           style->colour ? "\033[0m" : "", text ? text : "",
+                           style->brief ? "" : "\n");
 }
 
 static void put_incomplete(analysis_results *r, const char *ids, GString *out)
@@ -488,16 +489,27 @@ static void put_incomplete(analysis_results *r, const char *ids, GString *out)
         g_string_append_printf(out, "%s%s\n", g_str_has_suffix(out->str, "\n\n") ? "" : "\n", text);
 }
 
+/* A note may begin with the policies that it applies to. */
+static gboolean is_end_of_note(gpointer told, gpointer unused, gpointer note)
+{
+    (void)unused;
+    return g_str_has_suffix(note, told);
+}
+
 /* Only the short form wraps notes, since scripts expect each on one line. */
-static void put_summary_notes(analysis_results *r, const char *ids, bool brief, GString *out)
+static void put_summary_notes(analysis_results *r, const char *ids, const analysis_style *style,
+                              GString *out)
 {
     enum { MAX_NOTES = 12 };
     g_autoptr(GPtrArray) notes = analysis_notes(r, ids);
-    if (notes->len > 0)
+    for (guint i = notes->len; style->told && i-- > 0;)
+        if (g_hash_table_find(style->told, is_end_of_note, g_ptr_array_index(notes, i)))
+            g_ptr_array_remove_index(notes, i);
+    if (notes->len > 0 || style->brief)
         g_string_append(out, "\n");
     for (guint i = 0; i < notes->len && i < MAX_NOTES; i++) {
-        g_autofree char *line = g_strconcat("note: ", g_ptr_array_index(notes, i), NULL);
-        if (brief)
+        const char *line = analysis_note_line(g_ptr_array_index(notes, i));
+        if (style->brief)
             analysis_format_wrap(out, line);
         else
             g_string_append_printf(out, "%s\n", line);
@@ -546,10 +558,12 @@ static void summarise_text(analysis_results *r, const GPtrArray *groups,
     }
     analysis_marks_legend(out->str, out);
     put_incomplete(r, ids, out);
-    put_summary_notes(r, ids, style->brief, out);
-    g_string_append_printf(out, "\nResults: %s, run_id %s\n", r->path, ids);
+    put_summary_notes(r, ids, style, out);
     if (style->brief)
-        g_string_append(out, "--details also prints each agent, all metrics and all losses.\n");
+        g_string_append_printf(out, "Results: %s, run_id %s. --details prints more.\n", r->path,
+                               ids);
+    else
+        g_string_append_printf(out, "\nResults: %s, run_id %s\n", r->path, ids);
 }
 
 char *analysis_summary(const char *path, const int64_t *run_ids, size_t n,

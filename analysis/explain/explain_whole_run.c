@@ -66,8 +66,8 @@ char *analysis_agent_whole_run(analysis_results *r, int64_t run_id,
     const analysis_sample lost = analysis_agent_metric(r, &(analysis_runs){.ids = id},
                                                        story->self->name, "dropped_packets");
     if (lost.n > 0)
-        g_string_append_printf(out, "After the warm-up, %s lost %s packet%s in all. ",
-                               story->self->name, analysis_format_count(lost.mean),
+        g_string_append_printf(out, "After the warm-up, %s lost %s packet%s in all, signalling "
+                               "included. ", story->self->name, analysis_format_count(lost.mean),
                                lost.mean == 1 ? "" : "s");
     g_string_append_printf(out, "The following covers only the time from %s to %s; --at selects "
                            "another.", analysis_time_text(story->clock_s, story->from_s, -1),

@@ -32,7 +32,7 @@ class Page {
 
     makeControls() {
         const colour = share => levelColour(this.data, share);
-        this.get('load-legend').replaceWith(this.legend(['', '', 'Load of the most loaded agent, in % of its capacity:'],
+        this.get('load-legend').replaceWith(this.legend(['', '', 'Highest load in each sample, in % of capacity:'],
             ['bar', colour(.7), 'up to 75'], ['bar', colour(.9), 'up to 100'], ['bar', colour(1.2), 'up to 150'],
             ['bar', colour(9), 'above'], ['tick', '', 'a node switches agents'],
             ['thin', 'var(--mark)', 'an agent fails or drains'], ['bar', '#80808050', 'warm-up']));
@@ -215,9 +215,10 @@ class Page {
                       losing: run.losing(t - (this.playing ? 200 * this.speed : 0), t)};
         panel.agentsDrawn = {run, ...drawAgents(this.data, run, panel.agents, t, view)};
         panel.cellsDrawn = {run, ...drawCells(this.data, run, panel.cells, t, view)};
-        const {groups, without} = panel.agentsDrawn, served = groups.reduce((sum, nodes) => sum + nodes.length, 0);
+        const {groups, without} = panel.agentsDrawn, served = run.countServed(groups, t), home = run.countAtHome(t);
+        const unserved = groups.reduce((sum, nodes) => sum + nodes.length, without) - served;
         const lost = run.lostSoFar[countUpTo(run.losses.t, t) - 1] ?? 0;
-        panel.now.textContent = [plural(served, 'node') + ' served', `${without} unserved`,
+        panel.now.textContent = [plural(served, 'node') + ' served', `${unserved} unserved`, ...(home ? [`${home} at home`] : []),
             plural(countUpTo(run.moves, t), 'reassignment') + ' so far', plural(lost, 'packet') + ' lost'].join(', ');
         const {from} = run.trafficAt(t);        /* while it plays, a sentence stays for ten seconds of the run */
         if (!this.playing || panel.whyOf !== from)

@@ -27,6 +27,8 @@ static const struct {
                 " FROM node_class c WHERE run_id = ?1 GROUP BY class ORDER BY loss DESC"},
     {"cells", "SELECT node_id AS id, name, x_m AS x, y_m AS y, width_m AS width, height_m AS height"
               " FROM cell JOIN node USING (run_id, node_id) WHERE run_id = ?1 ORDER BY node_id"},
+    {"home", "SELECT node_id AS cell FROM node JOIN run_param USING (run_id) WHERE run_id = ?1"
+             " AND key = 'access.home-cell' AND name = 'ar' || value"},
     {"sites", "SELECT node_id AS id, site FROM site WHERE run_id = ?1"},
     {"services", "SELECT mn_id AS node, node_id AS agent, began_ns / 1000000 AS began,"
                  " ended_ns / 1000000 AS ended FROM node_service WHERE run_id = ?1"

@@ -60,7 +60,8 @@ class Stays {
             for (; path < last && p.began[path] < to; path++) {
                 if (p.ended[path] <= from)
                     continue;
-                this.add(none, Math.max(from, p.began[path]), Math.min(to, p.ended[path]));
+                if (!run.home.cell.includes(p.cell[path]))      /* at home, it needs no agent */
+                    this.add(none, Math.max(from, p.began[path]), Math.min(to, p.ended[path]));
                 if (p.ended[path] > to)
                     break;
             }
@@ -118,6 +119,8 @@ class Run {
     /* The name of an agent or cell, with its site: "ha0, lyon". */
     placed(id, name) {
         const i = this.siteOf.get(id);
+        if (this.home.cell.includes(id))
+            return `${name}, home link`;
         return i === undefined ? name : `${name}, ${this.sites.site[i]}`;
     }
 
@@ -190,6 +193,17 @@ class Run {
         if (failure >= 0)
             return this.failures.kind[failure] === 'leave' ? 'drain' : 'failed';
         return t < (agent.joins ?? 0) ? 'not joined' : null;
+    }
+
+    /* An agent that hangs or is isolated keeps its nodes, but does not serve them. */
+    countServed(groups, t) {
+        return groups.reduce((sum, nodes, i) => sum + (this.absenceAt(this.agents[i], t) === 'failed' ? 0 : nodes.length), 0);
+    }
+
+    countAtHome(t) {
+        const home = this.cellOf.get(this.home.cell[0]);
+        return home === undefined ? 0
+            : this.nodes.id.filter((_, node) => this.stays.at(node, t) < 0 && this.placeAt(node, t)?.[2] === home).length;
     }
 
     /* The nodes of each agent, those with most traffic first; at last, those without an agent. */

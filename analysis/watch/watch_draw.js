@@ -313,14 +313,14 @@ function drawCells(data, run, canvas, t, view) {
     const usual = run.n > 2000 ? 3 : run.n > 300 ? 4.5 : 7;
     for (const node of order) {                 /* the largest first, so that it hides none */
         const k = run.stays.at(node, t), place = run.placeAt(node, t);
-        if (k < 0 || !place)
+        if (!place || (k < 0 && !run.home.cell.includes(cells.id[place[2]])))
             continue;
         const [x, y, cell] = place, box = boxes[cell], below = box.high - box.name;
         const size = Math.min(usual * Math.max(.7, Math.sqrt((l.least + rates[node] * l.perBit) / l.mean)), box.wide, below);
         const inside = (part, length) => Math.max(0, Math.min(length - size, part * length - size / 2));
         const nodeX = box.x + inside((x - cells.x[cell]) / cells.width[cell], box.wide);
         const nodeY = box.y + box.name + inside(1 - (y - cells.y[cell]) / cells.height[cell], below);
-        drawNode(run, node, run.stays.agent[k], nodeX, nodeY, size, size, c, view);
+        drawNode(run, node, run.stays.agent[k] ?? run.agents.length, nodeX, nodeY, size, size, c, view);
         places.set(node, nodeX, nodeY, size, size);
     }
     markChosen(run, places, c, view);

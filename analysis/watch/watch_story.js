@@ -127,7 +127,7 @@ function nodeStory(data, run, name) {
                         ': ' + reason(run, node, k)]);
     const slow = slowestDownloads(run, run.nodes.id[node]);
     const lost = lossesOf(run, node), all = lost.reduce((sum, l) => sum + l.packets, 0);
-    return [element('h3', {}, 'Its agents'), list(stays.length ? stays : ['none served it']),
+    return [element('h3', {}, 'Its agents'), list(stays.length ? stays : ['it never registered']),
             element('h3', {}, 'Lost packets: ' + all.toLocaleString('en')),
             list(lost.slice(0, 6).map(l => [
                 `${l.packets.toLocaleString('en')} at ${l.place}: ${run.causes[l.cause]}, first at `, atTime(data, l.t)])),
@@ -169,7 +169,7 @@ function agentStory(data, run, name, t) {
     const i = Math.max(0, run.sampleAt(agent, t)), f = run.failures, nodes = heaviest(run, agent, t);
     const failures = f.agent.flatMap((id, k) => id === agent.id ? [failure(data, run, k)] : []);
     const absence = run.absenceAt(agent, t);
-    const busy = absence ? ` (${absence})` : agent.capacity ? ` (${Math.round(run.loadAt(agent, t) * 100)} % busy)` : '';
+    const busy = absence ? ` (${absence})` : agent.capacity ? ` (${Math.round(run.loadAt(agent, t) * 100)} % load)` : '';
     return [
         element('p', {}, `Now: ${rate(agent.rate[i] ?? 0)}${busy}, ${plural(agent.queue[i] ?? 0, 'packet')} in its ` +
             `queue, ${plural(agent.nodes[i] ?? 0, 'node')}`),
@@ -193,8 +193,8 @@ function drawWhy(run, line, t, groups) {
     const node = () => chooser('node', run.nodes.name[heaviest]), many = plural(nodes.length, 'node');
     line.replaceChildren(...(share === 0 ? ['\u00a0'] : [chooser('agent', run.agents[most].name), ' is the most loaded: ',
         ...(nodes.length === 1 ? ['all traffic is from its only node, ', node()]
-            : share < 10 ? [`none of its ${many} accounts for more than ${share} % of its traffic`]
-                : [`one of its ${many}, `, node(), `, accounts for ${share} % of its traffic`])]));
+            : share < 10 ? [`none of its ${many} accounts for more than ${share} % of their traffic`]
+                : [`one of its ${many}, `, node(), `, accounts for ${share} % of their traffic`])]));
 }
 
 /* ---- nothing chosen -------------------------------------------------------------------------------- */
@@ -203,8 +203,11 @@ function drawWhy(run, line, t, groups) {
 function classes(run) {
     const c = run.classes, cells = (kind, ...texts) => element('tr', {}, ...texts.map(text => element(kind, {}, text)));
     const seconds = s => s === null ? '-' : s < 1 ? (s * 1000).toFixed(0) + ' ms' : s.toFixed(1) + ' s';
+    const d = run.downloads, censored = new Set(d.node.filter((_, i) => !d.complete[i] && d.began[i] >= run.warm_up)
+        .map(id => run.nodes.class[run.nodeOf.get(id)]));
     const rows = c.name.map((name, i) => cells('td', chooser('class', name), c.nodes[i].toLocaleString('en'),
-        c.loss[i] === null ? '-' : (c.loss[i] * 100).toFixed(2) + ' %', seconds(c.delay[i]), seconds(c.download[i])));
+        c.loss[i] === null ? '-' : (c.loss[i] * 100).toFixed(2) + ' %', seconds(c.delay[i]),
+        (censored.has(name) ? '\u2265 ' : '') + seconds(c.download[i])));
     const head = cells('th', 'class', 'nodes', 'loss', 'delay p99', 'download');
     return rows.length ? [element('h3', {}, 'Node classes'), element('table', {}, head, ...rows)] : [];
 }

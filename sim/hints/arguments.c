@@ -112,6 +112,10 @@ static char *surplus_hint(const sim_command_line *line, guint first, guint file)
     if (text_matches("^--(json|latex)$", flag))
         return g_strdup_printf("%s prints to standard output, so write %s > %s", flag, flag,
                                sim_cli_quote(word));
+    if (g_str_has_suffix(word, ".db") && sim_hint_is_scenario(line->words[file].text) &&
+        strcmp(line->command->name, "compare") == 0)
+        return g_strdup_printf("to keep the runs in that file, write --out %s",
+                               sim_cli_quote(word));
     if (g_str_has_suffix(word, ".db") && strcmp(line->command->name, "compare") == 0)
         return g_strdup("one results file at a time. To compare runs, append them to one file with "
                         "--out");

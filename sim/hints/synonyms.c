@@ -121,6 +121,7 @@ const sim_synonym sim_synonyms[] = {
     {"reassignment reassignments migration migrations", "moves"},
     {"overhead signaling", "signalling"},
     {"downtime", "outage"},
+    {"availability uptime reliability", "loss_ratio failure_outage_mean"},
     {"jitter pdv ipdv", "delay_p99"},
     {"cdf ccdf ecdf histogram", "delay"},
     {"heatmap", "loads"},

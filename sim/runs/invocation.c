@@ -221,7 +221,7 @@ void sim_invocation_tell_stored(analysis_results *results, const char *ids)
         if (g_slist_find(current.stored_notes, note))
             continue;           /* the command has opened the file twice */
         current.stored_notes = g_slist_prepend(current.stored_notes, note);
-        sim_cli_note("%s", line);
+        sim_cli_note("%s. To include them, run the scenario again", line);
     }
 }
 

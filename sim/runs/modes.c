@@ -126,11 +126,11 @@ int sim_both_modes_fit(sim_both_modes *both, double seconds)
     both->replications = (int64_t)fmax(FEWEST_REPLICATIONS,
                                        fmin(seconds / each_s, MOST_REPLICATIONS));
     if (each_s * FEWEST_REPLICATIONS > 2 * seconds)
-        sim_cli_note("the check takes about %s of processor time, with rates divided by %"
-                     G_GINT64_FORMAT ": %s", sim_effort_text(each_s * FEWEST_REPLICATIONS),
-                     both->scale, refusals->len > 0
-                         ? "at lower rates, the sample of sessions could not represent signalling"
-                         : "lower rates would not shorten it much");
+        sim_cli_say("time", 0, "the check takes about %s of processor time, with rates divided by %"
+                    G_GINT64_FORMAT ": %s", sim_effort_text(each_s * FEWEST_REPLICATIONS),
+                    both->scale, refusals->len > 0
+                        ? "at lower rates, the sample of sessions could not represent signalling"
+                        : "lower rates would not shorten it much");
     return sim_cli_errors(errors);
 }
 

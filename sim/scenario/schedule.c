@@ -78,6 +78,9 @@ static char *parse_point(char *text, sim_schedule_point *point, bool *by_clock)
         return problem;
     share[-1] = '\0';
     g_strchomp(text);
+    if (g_str_has_suffix(text, ":") || g_str_has_suffix(text, "="))
+        return g_strdup_printf("only a blank separates time and percentage: write `%.*s %s`",
+                               (int)strlen(text) - 1, text, share);
     *by_clock = has_clock(text);
     if (!*by_clock)
         return sim_value_parse(&time_key, text, "", NULL, &point->at_ns);

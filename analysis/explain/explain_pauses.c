@@ -1,0 +1,39 @@
+/* Finds the periods in which a node was at home, or kept an agent that forwarded nothing. Table
+ * node_service shows the former as gaps, and does not show the latter.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/explain/explain_private.h"
+
+#include <math.h>
+
+void analysis_read_pauses(analysis_results *r, int64_t run_id, analysis_node_story *story)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, story->id, NULL,
+        "SELECT max(f.began_ns, s.began_ns) / 1e9, min(ifnull(f.ended_ns, simulated_ns),"
+        "  ifnull(s.ended_ns, simulated_ns)) / 1e9, a.name,"
+        "  iif(f.kind = 'hang', 'agent-hung', 'agent-isolated')"
+        " FROM node_service s JOIN run USING (run_id) JOIN failure f USING (run_id, node_id)"
+        " JOIN node a USING (run_id, node_id) WHERE run_id = ?1 AND mn_id = ?2"
+        " AND f.kind IN ('hang', 'isolate')"
+        " UNION ALL SELECT began_ns / 1e9, ended_ns / 1e9, NULL, NULL FROM node_path"
+        " JOIN node USING (run_id, node_id) WHERE run_id = ?1 AND mn_id = ?2 AND name = (SELECT"
+        "  'ar' || value FROM run_param WHERE run_id = ?1 AND key = 'access.home-cell')"
+        " ORDER BY 1");
+    while (analysis_row(r, s)) {
+        analysis_pause pause = {sqlite3_column_double(s, 0), sqlite3_column_double(s, 1),
+                                analysis_column(s, 2), analysis_column(s, 3)};
+        if (story->left_s > 0)
+            pause.to_s = fmin(pause.to_s, story->left_s);
+        if (pause.to_s > pause.from_s)
+            g_array_append_val(story->pauses, pause);
+    }
+}
+
+double analysis_time_at_home(const analysis_node_story *story, double from_s, double to_s)
+{
+    double seconds = 0;
+    ANALYSIS_EACH_IN(const analysis_pause, pause, story->pauses)
+        if (!pause->agent)
+            seconds += fmax(0, fmin(to_s, pause->to_s) - fmax(from_s, pause->from_s));
+    return seconds;
+}
