@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/each.h"
+#include "sim/fit/series_advice.h"
 #include "sim/fit/texts.h"
 #include "sim/fit/times.h"
 #include "sim/fit/titles.h"
@@ -64,6 +65,7 @@ typedef struct header_search {
     sim_delimited *text;
     GArray *named;
     bool is_only_file;
+    bool counts_columns;        /* The user has named the time by the number of its column. */
 } header_search;
 
 const char *sim_role_name(sim_role role)
@@ -177,7 +179,8 @@ static bool names_column(const header_search *search, const sim_named_column *na
     if (by_number && is_number)
         return number == i + 1;
     /* Only series have numbers as titles. Among several files, the number may be for another. */
-    if (is_number && named->role < SIM_ROLE_RATE)
+    const bool are_all_numbered = search->counts_columns && search->is_only_file;
+    if (is_number && (named->role < SIM_ROLE_RATE || are_all_numbered))
         return search->is_only_file && number == i + 1;
     /* A pattern for series does not take the time away. */
     return sim_named_column_matches(named, column->title) &&
@@ -325,15 +328,63 @@ static sim_columns *search_header_by_values(const header_search *search, char se
     return NULL;
 }
 
-/* In some logs each row begins with its type, and the header has a further cell before that. */
-static void drop_header_marker(sim_columns *header, const sim_row *row)
+/* In some logs the header begins with a further cell. That precedes the type with which each row
+ * begins, or is a comment mark before the title of the time. */
+static bool has_header_marker(const sim_columns *header, const sim_row *row)
 {
-    if (header->all->len != row->n + 1 ||
-        strcmp(sim_column_at(header, 1)->title, row->cells[0]) != 0)
-        return;
-    g_free(sim_column_at(header, 0)->title);
-    g_array_remove_index(header->all, 0);
-    sim_columns_index(header);
+    if (header->all->len != row->n + 1)
+        return false;
+    const char *second = sim_column_at(header, 1)->title;
+    return strcmp(second, row->cells[0]) == 0 ||
+           (*sim_column_at(header, 0)->title == '#' && role_of_title(second) == SIM_ROLE_TIME &&
+            g_ascii_isdigit(*row->cells[0]) && !g_ascii_isdigit(*sim_row_text(row, 1)));
+}
+
+/* Returns the header with each title above its cell of this row, and frees it if that changes it.
+ * In a table that is aligned with blanks, the first column may have no title. */
+static sim_columns *align_header(const header_search *search, sim_columns *header,
+                                 const sim_row *row, bool by_number)
+{
+    const bool lacks_title = header->separator == ' ' && row->n == header->all->len + 1 &&
+                             search->counts_columns && is_data_row(header, row);
+    if (!lacks_title && !has_header_marker(header, row))
+        return header;
+    g_autoptr(sim_columns) shifted = header;
+    g_autoptr(GPtrArray) titles = g_ptr_array_new();
+    if (lacks_title)
+        g_ptr_array_add(titles, (gpointer)"");
+    for (guint i = lacks_title ? 0 : 1; i < shifted->all->len; i++)
+        g_ptr_array_add(titles, sim_column_at(shifted, (int)i)->title);
+    const sim_row aligned = {.cells = (char **)titles->pdata, .n = titles->len,
+                             .line = shifted->header_line};
+    return columns_of_row(search, &aligned, shifted->separator, true, by_number);
+}
+
+static guint count_known_titles(const sim_columns *columns)
+{
+    guint n = 0;
+    ANALYSIS_EACH_IN(const sim_column, column, columns->all)
+        n += column->role != SIM_ROLE_NONE;
+    return n;
+}
+
+/* A row of types or units below the header is as long as the header, but has fewer known words. */
+static bool is_better_header(const sim_columns *later, const sim_columns *header)
+{
+    return !header || later->all->len != header->all->len ||
+           count_known_titles(later) >= count_known_titles(header);
+}
+
+/* Some logs of series have no header, but begin with a shorter row that has another meaning. */
+static sim_columns *widest_untitled(const header_search *search, sim_columns *first, bool by_number)
+{
+    g_autoptr(GError) ignored = NULL;
+    const sim_row *row = sim_delimited_next(search->text, &ignored);
+    if (!row || row->n <= first->all->len || first->has_sessions)
+        return first;
+    sim_columns *second = columns_of_row(search, row, first->separator, false, by_number);
+    sim_columns_free(first);
+    return second;
 }
 
 /* The header is the last row with known titles before the first row of data. Rows above it, such
@@ -348,7 +399,7 @@ static sim_columns *search_header(const header_search *search, char separator, b
         return NULL;
     for (int i = 0; i < HEAD_ROWS && (row = sim_delimited_next(search->text, error)); i++) {
         if (header)
-            drop_header_marker(header, row);
+            header = align_header(search, header, row, by_number);
         if (header && is_data_row(header, row)) {
             header->time_above = g_steal_pointer(&time_above);
             return g_steal_pointer(&header);
@@ -359,9 +410,9 @@ static sim_columns *search_header(const header_search *search, char separator, b
         }
         g_autoptr(sim_columns) untitled = columns_of_row(search, row, separator, false, by_number);
         if (may_be_header(untitled) && is_data_row(untitled, row))
-            return g_steal_pointer(&untitled);
+            return widest_untitled(search, g_steal_pointer(&untitled), by_number);
         g_autoptr(sim_columns) titled = columns_of_row(search, row, separator, true, by_number);
-        if (may_be_header(titled)) {
+        if (may_be_header(titled) && is_better_header(titled, header)) {
             g_clear_pointer(&header, sim_columns_free);
             header = g_steal_pointer(&titled);
         }
@@ -396,15 +447,17 @@ static sim_columns *try_separators(const header_search *search, GError **error)
     else
         sim_delimited_fail(search->text, 0, error, "found no known column titles with rows of data "
                            "below them. Name the columns by title or number: for sessions, "
-                           "--column start=1 --column duration=2 --column bytes=3; for "
-                           "throughput over time, --column time=1. Plain numbers also need their "
-                           "units, as in --unit s --unit B, or --unit bit/s");
+                           "--column start=1 --column duration=2 --column bytes=3, and for plain "
+                           "numbers --unit s --unit B. %s", SIM_SERIES_COLUMN_ADVICE);
     return NULL;
 }
 
 sim_columns *sim_columns_find(sim_delimited *text, GArray *named, bool is_only_file,
                               GError **error)
 {
-    const header_search search = {.text = text, .named = named, .is_only_file = is_only_file};
+    header_search search = {.text = text, .named = named, .is_only_file = is_only_file};
+    ANALYSIS_EACH_IN(const sim_named_column, name, named)
+        search.counts_columns |= name->role == SIM_ROLE_TIME &&
+                                 !name->title[strspn(name->title, "0123456789")];
     return try_separators(&search, error);
 }

@@ -9,6 +9,7 @@
 #include "analysis/base/format.h"
 #include "sim/fit/column_report.h"
 #include "sim/fit/hour_check.h"
+#include "sim/fit/series_advice.h"
 #include "sim/fit/series_report.h"
 #include "sim/fit/session_check.h"
 
@@ -45,7 +46,8 @@ static bool fail_without_traffic(const demand_fit *fit, sim_period span,
     g_autofree char *text = sim_period_text(span, clock);
     if (!has_given_hour(fit))
         return sim_fit_fail(error, "new: the measurements (%s) show no traffic, or less than "
-                            "1 bit/s", text);
+                            "1 bit/s. If the values are rates, state that, as in --unit bit/s",
+                            text);
     return sim_fit_fail(error, "--hour: the measurements (%s) show no traffic in that hour", text);
 }
 
@@ -78,10 +80,11 @@ static void report_series_peak(const demand_fit *fit)
 
 static void report_series_level(const demand_fit *fit)
 {
-    bool has_directions = false, has_volumes = false;
+    bool has_directions = false, has_volumes = false, has_bare_places = false;
     ANALYSIS_EACH(const sim_throughput, series, fit->data->series->counted) {
         has_directions |= series->directions && !(series->doubts >> SIM_DOUBT_ONE_DIRECTION & 1);
         has_volumes |= series->dimension == SIM_DIMENSION_VOLUME;
+        has_bare_places |= !series->has_labels && !sim_series_is_confirmed(series);
     }
     const sim_fitted_demand *demand = fit->demand;
     const guint n = fit->data->series->counted->len;
@@ -94,6 +97,8 @@ static void report_series_level(const demand_fit *fit)
                        site->gateways->len < 2 ? ""
                            : analysis_print(" at %u gateways", site->gateways->len));
     }
+    if (demand->sites && has_bare_places && fit->data->series->kind == SIM_SERIES_BY_TITLE)
+        sim_fit_report(fit->texts, "", "ASSUMED: the titles name different sites (see --column)");
     if (demand->gateways > 0)
         sim_fit_report(fit->texts, "", "%u gateways at one site (see --series)", demand->gateways);
     report_series_peak(fit);
@@ -114,10 +119,9 @@ static bool group_series(demand_fit *fit, GError **error)
             sim_rate_histogram_add(&fit->hour.rates, g_array_index(site->gateways, double, i), 1);
     }
     if (kind == SIM_SERIES_BY_TITLE && n > SIM_MOST_GATEWAYS)
-        return sim_fit_fail(error, "new: %u series are many for gateways or sites: say what each "
-                            "one measures, with --series gateways, --series sites or, for "
-                            "tunnels or users, --series sessions. If only some columns are "
-                            "traffic, also add --column rate=TITLE for each of those", n);
+        return sim_fit_fail(error, "new: %u series are many for gateways or sites%s%s", n,
+                            sim_series_kind_advice(fit->data->series, n),
+                            sim_series_early_advice(fit->data->series));
     if (sites->len > 1)
         fit->demand->sites = g_steal_pointer(&sites);
     else if (n > 1 && kind != SIM_SERIES_SESSIONS)

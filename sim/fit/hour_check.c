@@ -123,8 +123,11 @@ static bool check_samples_in_hour(const checked_hour *c)
     if (is_sparse)
         sim_fit_warn(c->texts, "too few samples in the busy hour for %s (%s): they cover only "
                      "%.0f %% of it, and their mean stands for the rest. Fill the gap, or choose "
-                     "another --hour", sim_series_names(c->all, sparse),
-                     sim_fit_rate_text(sparse_bps), 100 * lowest);
+                     "another --hour%s", sim_series_names(c->all, sparse),
+                     sim_fit_rate_text(sparse_bps), 100 * lowest,
+                     c->all->counted->len > 1 && ((sim_throughput *)sparse->pdata[0])->has_labels
+                         ? ". If the names are only remarks on a single series, leave their column "
+                           "out with --column ignore=TITLE" : "");
     return !is_sparse;
 }
 

@@ -132,8 +132,8 @@ typedef struct name_candidate {
 static bool suggests_traffic(const sim_column *column)
 {
     return column->holds_series &&
-           (column->role == SIM_ROLE_RATE || sim_title_has(column->title, SIM_TITLE_TRAFFIC) ||
-            sim_title_directions(column->title) || sim_title_traffic_unit(column->title).size > 0);
+           (column->role == SIM_ROLE_RATE || sim_title_directions(column->title) ||
+            sim_title_suggests_traffic(column->title));
 }
 
 /* Whole numbers may be the traffic itself, unless another title has a better claim to that. */

@@ -138,6 +138,19 @@ double sim_probes_correlation(const sim_probes *probes, const sim_throughput *se
     return n >= 24 ? gsl_stats_correlation(x, 1, y, 1, n) : NAN;
 }
 
+bool sim_probes_are_alike(const sim_probes *probes, const sim_throughput *series,
+                          sim_throughput *other)
+{
+    g_autoptr(GPtrArray) single = g_ptr_array_new();
+    g_ptr_array_add(single, other);
+    double x[MOST_PROBES], y[MOST_PROBES];
+    const size_t n = paired_probes(probes, series, single, x, y);
+    size_t equal = 0;
+    for (size_t i = 0; i < n; i++)
+        equal += fabs(x[i] - y[i]) < 1e-4 * x[i];
+    return 5 * equal > n && sim_probes_correlation(probes, series, single) > 0.5;
+}
+
 /* ---- sums ----------------------------------------------------------------------------------- */
 
 double sim_probes_best_single(const sim_probes *probes, const sim_throughput *whole,

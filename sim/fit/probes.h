@@ -23,6 +23,10 @@ double sim_probes_mismatch(const sim_probes *probes, const sim_throughput *whole
 /* Returns the correlation of a series with the sum of others; NAN if there are too few times. */
 double sim_probes_correlation(const sim_probes *probes, const sim_throughput *series,
                               const GPtrArray *others);
+/* Do two series that vary have the same values at many times? A requested and a granted rate do,
+ * whereas two sites have noise of their own. */
+bool sim_probes_are_alike(const sim_probes *probes, const sim_throughput *series,
+                          sim_throughput *other);
 /* Returns the smallest mismatch between the whole and a multiple of one part. If all sites follow
  * the same daily curve, one may equal the sum of others by chance, but a real sum fits much better
  * than this. */

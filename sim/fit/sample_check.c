@@ -52,13 +52,14 @@ static void note_conflict(sim_conflict *conflict, const sim_throughput *series,
         conflict->lines[i] = first[i].line;
 }
 
-/* A few repeated times are normal, for example when the clock is put back, and are averaged. */
+/* A few repeated times are normal, for example when the clock is put back, and are averaged. If
+ * volumes are added, and their number keeps changing from one time to the next, they are events. */
 static void merge_repeated_times(sim_throughputs *all, sim_throughput *series, sim_repeats repeats,
                                  sim_conflict *conflict)
 {
     sim_sample *s = pending_samples(series);
     sim_conflict first = {0};
-    guint n = 0, conflicts = 0, copies = 0;
+    guint n = 0, conflicts = 0, copies = 0, changes = 0, rows_before = 0;
     for (guint i = 0, end; i < series->pending->len; i = end) {
         double sum = s[i].value;
         bool differ = false;
@@ -69,10 +70,13 @@ static void merge_repeated_times(sim_throughputs *all, sim_throughput *series, s
         if (differ && conflicts++ == 0)
             note_conflict(&first, series, &s[i], end - i);
         copies += end - i > 1 && !differ && sum > 0;
+        changes += end - i != rows_before;
+        rows_before = end - i;
         s[n] = s[i];
         s[n].value = repeats == SIM_REPEATS_ADD ? sum : sum / (end - i);
-        /* Until the intervals are known, this member holds the number of averaged values. */
-        s[n++].interval_s = differ && repeats == SIM_REPEATS_AUTO ? (float)(end - i) : 1;
+        /* Until the intervals are known, this member holds the number of averaged values. It is
+         * negative if they are equal. */
+        s[n++].interval_s = repeats != SIM_REPEATS_AUTO ? 1 : (float)(end - i) * (differ ? 1 : -1);
     }
     all->repeated += series->pending->len - n;
     g_array_set_size(series->pending, n);
@@ -80,6 +84,8 @@ static void merge_repeated_times(sim_throughputs *all, sim_throughput *series, s
         *conflict = first;
     if (repeats == SIM_REPEATS_AUTO && 2 * copies > n)
         sim_series_doubt(series, SIM_DOUBT_COPIED_ROWS);
+    series->is_irregular |= repeats == SIM_REPEATS_ADD && n >= ENOUGH_SAMPLES && 2 * changes > n &&
+                            series->dimension == SIM_DIMENSION_VOLUME;
 }
 
 /* ---- counters ------------------------------------------------------------------------------- */
@@ -88,6 +94,7 @@ typedef struct sample_trend {
     guint rises, falls;
     guint resets;               /* falls to below half */
     guint wraps;                /* falls by more than 2^31 */
+    guint eighths[2];           /* values in the last but one and in the last eighth below 2^32 */
     double highest;
 } sample_trend;
 
@@ -101,6 +108,8 @@ static sample_trend trend_of_samples(const sim_throughput *series)
         trend.falls += s[i].value < before;
         trend.resets += s[i].value < before / 2;
         trend.wraps += s[i].value < before - 0x1p31;
+        if (s[i].value >= 0.75 * 0x1p32)
+            trend.eighths[s[i].value >= 0.875 * 0x1p32]++;
         trend.highest = fmax(trend.highest, s[i].value);
     }
     return trend;
@@ -152,6 +161,7 @@ static void add_counter_interval(GArray *rates, sim_sample rate, double seconds,
 static void differentiate_counter(sim_throughput *series)
 {
     const sim_sample *s = pending_samples(series);
+    series->is_irregular = false;
     const bool wraps = reaches_32_bits(series, trend_of_samples(series));
     GArray *rates = g_array_sized_new(FALSE, FALSE, sizeof *s, series->pending->len);
     for (guint i = 0; i + 1 < series->pending->len; i++) {
@@ -192,7 +202,7 @@ static double median_sample_gap(const sim_throughput *series)
 /* Timers are late, and times are often rounded to whole seconds. */
 static bool is_about_step(double gap_s, double step_s)
 {
-    return gap_s >= step_s / 2 && gap_s <= 1.5 * step_s + 1;
+    return gap_s >= step_s / 2 && gap_s <= 1.5 * step_s + fmin(step_s, 1);
 }
 
 /* Do several equal gaps follow each other here? Archives keep older data at longer steps. */
@@ -249,12 +259,15 @@ static bool has_many_gaps(const sim_throughput *series)
     return n >= ENOUGH_SAMPLES && 6 * gaps > n;
 }
 
-/* All samples of a rate have the same weight, so that their mean is the plain one. */
-static void convert_samples_to_rates(sim_throughput *series)
+/* All samples of a rate have the same weight, so that their mean is the plain one. Events with the
+ * same time are added. has_events: the rows name series, of which the longest is irregular. */
+static void convert_samples_to_rates(sim_throughput *series, bool has_events)
 {
     const bool is_volume = series->dimension == SIM_DIMENSION_VOLUME;
-    if (is_volume && has_irregular_times(series)) {
+    if (is_volume && (has_events || series->is_irregular || has_irregular_times(series))) {
         series->is_irregular = true;
+        /* The events of one name among many are rare, but each still belongs to its own hour. */
+        series->step_s = has_events ? fmin(series->step_s, SIM_HOUR_S) : series->step_s;
         sim_series_doubt(series, SIM_DOUBT_IRREGULAR);
     } else if (series->has_labels && has_many_gaps(series)) {
         sim_series_doubt(series, SIM_DOUBT_PATCHY);
@@ -265,7 +278,9 @@ static void convert_samples_to_rates(sim_throughput *series)
         const double interval_s = is_volume ? interval_of_volume(series, i) : series->step_s;
         s->value *= is_volume ? 8 / interval_s : 1;
         s->interval_s = (float)interval_s;
-        if (averaged > 1 && s->value * averaged > series->conflict_bps) {
+        if (series->is_irregular && !(series->doubts >> SIM_DOUBT_COPIED_ROWS & 1)) {
+            s->value *= fabs(averaged);
+        } else if (averaged > 1 && s->value * averaged > series->conflict_bps) {
             series->conflict_bps = s->value * averaged;
             series->conflict_line = s->line;
         }
@@ -320,7 +335,7 @@ static void store_checked_samples(sim_throughputs *all, sim_throughput *series,
         const sim_spike spike = {
             .sample = s[i], .level_bps = level, .file = all->file,
             .is_dropped = outliers == SIM_OUTLIERS_DROP ||
-                          (s[i].value > 50 * level && level < 5 * mean)};
+                          (s[i].value > 50 * level && level < 5 * mean && !series->is_irregular)};
         sim_series_add_spike(all, series, &spike);
     }
 }
@@ -354,7 +369,9 @@ static void prepare_pending_samples(sim_throughputs *all, sim_throughput *series
     series->rises += trend.rises;
     series->falls += trend.falls;
     series->resets += trend.resets;
-    if (!series->is_counter && reaches_32_bits(series, trend) && trend.wraps > 0)
+    /* Among many series, some end near 2^32 by chance, but their values thin out towards it. */
+    const bool piles_up = trend.eighths[1] >= 3 && 5 * trend.eighths[1] >= 3 * trend.eighths[0];
+    if (!series->is_counter && reaches_32_bits(series, trend) && trend.wraps > 0 && piles_up)
         sim_series_doubt(series, SIM_DOUBT_WRAPPED);
 }
 
@@ -373,7 +390,7 @@ static void choose_sample_step(const sim_throughputs *all, sim_throughput *serie
 void sim_samples_check(sim_throughputs *all, const sim_fit_request *request,
                        sim_conflict *conflict)
 {
-    const sim_throughput *longest = NULL;
+    sim_throughput *longest = NULL;
     bool has_counters = false;
     ANALYSIS_EACH(sim_throughput, series, all->all) {
         if (!series->pending)
@@ -384,6 +401,10 @@ void sim_samples_check(sim_throughputs *all, const sim_fit_request *request,
     }
     if (longest && longest->pending->len > (all->step_s > 0 ? ENOUGH_SAMPLES : 1))
         all->step_s = median_sample_gap(longest);
+    if (longest)
+        choose_sample_step(all, longest);
+    const bool has_events = longest && longest->has_labels &&
+                            (longest->is_irregular || has_irregular_times(longest));
     ANALYSIS_EACH(sim_throughput, series, all->all) {
         if (!series->pending)
             continue;
@@ -395,7 +416,7 @@ void sim_samples_check(sim_throughputs *all, const sim_fit_request *request,
         if (series->is_counter)
             differentiate_counter(series);
         else
-            convert_samples_to_rates(series);
+            convert_samples_to_rates(series, has_events);
         store_checked_samples(all, series, request->outliers);
         g_clear_pointer(&series->pending, g_array_unref);
     }

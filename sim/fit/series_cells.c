@@ -183,8 +183,9 @@ sim_cell_state sim_series_read_cell(sim_throughput *series, sim_notation *notati
         note_cell_unit(series, text);
         return convert_cell_value(series, own, value);
     }
-    /* In a column of text, a cell such as 5G is text too. */
-    if (*in_cell && !series->has_values && series->unreadable > 0 && !strpbrk(in_cell, "bB"))
+    /* A name such as 5G is text, and so is any cell like it in a column of text. */
+    const bool is_text = series->unreadable > 0 || strcmp(cell + 1, "G") == 0;
+    if (*in_cell && !series->has_values && is_text && !strpbrk(in_cell, "bB"))
         return SIM_CELL_BAD;
     if (sim_cell_is_empty(text) || resembles_traffic_unit(text))
         return *in_cell ? SIM_CELL_ODD_UNIT
@@ -193,11 +194,4 @@ sim_cell_state sim_series_read_cell(sim_throughput *series, sim_notation *notati
         return SIM_CELL_BAD;
     skip_series(series, "ignored: not traffic");
     return SIM_CELL_VALUE;
-}
-
-const char *sim_series_unit_advice(double step_s)
-{
-    return analysis_print("If the values are rates, add --unit bit/s, or Mbit/s, B/s and so on. If "
-                          "each is the volume of its %s, or they are counters, add --unit B, or "
-                          "MB, bit and so on", step_s > 0 ? sim_fit_time_text(step_s) : "interval");
 }

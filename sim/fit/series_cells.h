@@ -15,5 +15,3 @@ void sim_series_choose_unit(sim_throughput *series, const char *column_title,
  * the cell may hold traffic, but the user must say how much. */
 sim_cell_state sim_series_read_cell(sim_throughput *series, sim_notation *notation,
                                     const char *cell, const char *row_unit, double *value);
-/* Returns the sentence that asks for the unit of series that have none. */
-const char *sim_series_unit_advice(double step_s);

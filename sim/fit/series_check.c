@@ -7,7 +7,8 @@
 
 #include "analysis/base/each.h"
 #include "sim/fit/directions.h"
-#include "sim/fit/series_cells.h"
+#include "sim/fit/quantities.h"
+#include "sim/fit/series_advice.h"
 #include "sim/fit/texts.h"
 #include "sim/fit/titles.h"
 #include "sim/fit/totals.h"
@@ -95,29 +96,6 @@ static void doubt_odd_values(const sim_throughputs *all)
 
 /* ---- which numbers are traffic -------------------------------------------------------------- */
 
-/* If the series come from several columns, the user has to choose among the columns. */
-static const char *list_series_names(const GPtrArray *series)
-{
-    enum { MOST = 24 };
-    g_autoptr(GHashTable) columns = g_hash_table_new(NULL, NULL);
-    g_autoptr(GPtrArray) names = g_ptr_array_new();
-    ANALYSIS_EACH(const sim_throughput, one, series)
-        if (g_hash_table_add(columns, (gpointer)one->column))
-            g_ptr_array_add(names, (gpointer)one->column);
-    if (names->len == 1) {
-        g_ptr_array_set_size(names, 0);
-        ANALYSIS_EACH(const sim_throughput, one, series)
-            g_ptr_array_add(names, one->name);
-    }
-    g_autoptr(GString) out = g_string_new(NULL);
-    for (guint i = 0; i < MIN(names->len, MOST); i++)
-        g_string_append_printf(out, "%s`%s`", i > 0 ? ", " : "",
-                               sim_fit_title_text(names->pdata[i], 60));
-    if (names->len > MOST)
-        g_string_append_printf(out, " and %u more", names->len - MOST);
-    return g_intern_string(out->str);
-}
-
 /* Some tools export each value twice: formatted, and as a plain number under a longer title. */
 static bool is_unformatted_copy(const sim_throughput *series, sim_throughput *other,
                                 const sim_probes *probes)
@@ -155,8 +133,9 @@ static bool settle_missing_units(sim_throughputs *all, GError **error)
         }
     if (is_needed || (unknown->len > 0 && unknown->len == all->counted->len))
         return sim_fit_fail(
-            error, "new: the unit of %s is unknown. %s%s", list_series_names(unknown),
-            sim_series_unit_advice(all->step_s), unknown->len == 1 ? ""
+            error, "new: the unit of %s is unknown%s%s%s", sim_series_list(unknown),
+            sim_series_unit_advice(all->step_s), sim_series_kind_advice(all, unknown->len),
+            unknown->len == 1 ? ""
                 : ". If only some of them are traffic, add --column rate=TITLE for each of those. "
                   "If each row is a session, name its start, duration and bytes with --column");
     ANALYSIS_EACH(sim_throughput, series, unknown)
@@ -288,57 +267,6 @@ static void doubt_unrelated_columns(const sim_throughputs *all, const sim_probes
         sim_series_doubt(unrelated->pdata[i], SIM_DOUBT_UNLIKE_OTHERS);
 }
 
-/* Returns the words of the series' column, but none for traffic, a direction or a unit; g_free. */
-static char *words_of_column(const sim_throughput *series)
-{
-    const char *labels_end = series->has_labels ? strrchr(series->gateway, '"') : NULL;
-    const char *column = labels_end ? labels_end + 1 : series->gateway;
-    g_autofree char *words = sim_title_plain_words(g_strdup(column));
-    return sim_title_key(words, column);
-}
-
-static bool has_plain_column(const sim_throughput *series)
-{
-    g_autofree char *words = words_of_column(series);
-    return !*words;
-}
-
-/* If each row names its site or gateway, its columns are probably different quantities. */
-static void doubt_columns_of_named_rows(const sim_throughputs *all)
-{
-    g_autofree char *first = NULL;
-    int file = 0;
-    ANALYSIS_EACH(sim_throughput, series, all->counted) {
-        if (!series->has_labels)
-            continue;
-        g_autofree char *stem = g_strstrip(sim_title_without(words_of_column(series),
-                                                             SIM_TITLE_SERIAL));
-        if (!first || series->file != file) {
-            g_free(first);
-            first = g_steal_pointer(&stem);
-            file = series->file;
-        } else if (strcmp(stem, first) != 0 && !series->is_selected &&
-                   !sim_series_is_chosen(series) &&
-                   !(series->doubts >> SIM_DOUBT_BESIDE_PLAIN & 1)) {
-            sim_series_doubt(series, SIM_DOUBT_SEVERAL_QUANTITIES);
-        }
-    }
-}
-
-/* Beside a column such as "throughput", one such as "forecast" is hardly another site. */
-static void doubt_columns_beside_plain(const sim_throughputs *all)
-{
-    g_autoptr(GHashTable) files = g_hash_table_new(NULL, NULL);
-    ANALYSIS_EACH(const sim_throughput, series, all->counted)
-        if (has_plain_column(series))
-            g_hash_table_add(files, GINT_TO_POINTER(series->file));
-    ANALYSIS_EACH(sim_throughput, series, all->counted)
-        if (g_hash_table_contains(files, GINT_TO_POINTER(series->file)) &&
-            !has_plain_column(series) && !series->is_selected && !sim_series_is_chosen(series) &&
-            !(series->doubts >> SIM_DOUBT_UNLIKE_OTHERS & 1))
-            sim_series_doubt(series, SIM_DOUBT_BESIDE_PLAIN);
-}
-
 /* ---- all together --------------------------------------------------------------------------- */
 
 static bool fail_without_series(const sim_throughputs *all, GError **error)
@@ -376,8 +304,7 @@ bool sim_series_check(sim_throughputs *all, GError **error)
     sim_totals_leave_out_sums(all->counted, probes);
     list_counted_series(all);
     doubt_unrelated_columns(all, probes);
-    doubt_columns_beside_plain(all);
-    doubt_columns_of_named_rows(all);
+    sim_quantities_check(all, probes);
     doubt_odd_values(all);
     sim_directions_check(all->counted);
     ANALYSIS_EACH(const sim_throughput, series, all->counted) {

@@ -8,6 +8,7 @@
 #include "analysis/base/format.h"
 #include "analysis/base/metrics.h"
 #include "sim/common/say.h"
+#include "sim/fit/series_advice.h"
 #include "sim/fit/titles.h"
 
 enum { MOST_NAMED = 3, LONGEST_NAME = 80 };
@@ -18,7 +19,9 @@ static const struct {
     const char *finding, *advice, *role;
 } doubt_texts[SIM_DOUBTS] = {
     [SIM_DOUBT_NO_UNIT] = {
-        "left out for lack of a unit", "If it is traffic, add --unit. If not, add", "ignore"},
+        "left out for lack of a unit",
+        "If it is the traffic, add --unit, and --column rate=TITLE for each column of traffic. If "
+        "not, add", "ignore"},
     [SIM_DOUBT_VOLUME_BESIDE_RATES] = {
         "left out, since the other series are rates and this is a volume",
         "To count it instead of them, add --column rate=TITLE. If it is further traffic, add",
@@ -49,7 +52,10 @@ static const struct {
         "of it, or derived from it", "If it is, add", "ignore"},
     [SIM_DOUBT_SEVERAL_QUANTITIES] = {
         "added to other columns of the same rows, although they are not just two directions",
-        "If only some columns are traffic, add --column rate=TITLE for each of those", NULL},
+        "Choose the columns of traffic, each with --column rate=TITLE", NULL},
+    [SIM_DOUBT_ALIKE] = {
+        "counted as another site, although it often has the same values as an earlier column",
+        "If it is one, add --series sites. If it is the same traffic, add", "ignore"},
     [SIM_DOUBT_STATISTIC] = {
         "counted, although the title may mean a maximum, a limit or another quantity",
         "If it does, add", "ignore"},
@@ -140,6 +146,27 @@ const char *sim_series_names(const sim_throughputs *all, const GPtrArray *series
     return g_intern_string(out->str);
 }
 
+/* If the rows name the series, a doubt about most series of a column is one about that column. */
+static const char *names_in_doubt(const sim_throughputs *all, const GPtrArray *series)
+{
+    enum { MOST_COLUMNS = 6 };
+    if (series->len <= MOST_NAMED || !((const sim_throughput *)series->pdata[0])->has_labels)
+        return sim_series_names(all, series);
+    g_autoptr(GPtrArray) columns = sim_series_columns(series);
+    guint in_columns = 0;
+    ANALYSIS_EACH(const sim_throughput, one, all->all)
+        in_columns += one->highest_bps > 0 && g_ptr_array_find(columns, one->column, NULL);
+    if (2 * series->len <= in_columns)
+        return sim_series_names(all, series);
+    g_autoptr(GString) out = g_string_new(NULL);
+    g_string_printf(out, "%u series of", series->len);
+    for (guint i = 0; i < MIN(columns->len, MOST_COLUMNS); i++)
+        g_string_append_printf(out, "%s `%s`", i > 0 ? "," : "",
+                               sim_fit_title_text(columns->pdata[i], LONGEST_NAME));
+    g_string_append(out, columns->len > MOST_COLUMNS ? " and other columns" : "");
+    return g_intern_string(out->str);
+}
+
 static const char *option_for_series(const sim_throughputs *all, const GPtrArray *series,
                                      const char *role)
 {
@@ -185,7 +212,7 @@ static void warn_of_doubt(const sim_throughputs *all, sim_doubt doubt, double bp
         (doubt == SIM_DOUBT_PATCHY && (all->counted->len == 1 || all->kind == SIM_SERIES_SESSIONS)))
         return;
     const char *role = doubt_texts[doubt].role;
-    sim_fit_warn(texts, "%s%s: %s. %s%s", sim_series_names(all, series),
+    sim_fit_warn(texts, "%s%s: %s. %s%s", names_in_doubt(all, series),
                  size_of_doubt(series, doubt, bps), doubt_texts[doubt].finding,
                  doubt_texts[doubt].advice, role ? option_for_series(all, series, role) : "");
 }

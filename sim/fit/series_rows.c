@@ -10,6 +10,7 @@
 #include "sim/fit/name_columns.h"
 #include "sim/fit/numbers.h"
 #include "sim/fit/sample_check.h"
+#include "sim/fit/series_advice.h"
 #include "sim/fit/series_cells.h"
 #include "sim/fit/times.h"
 #include "sim/fit/titles.h"
@@ -278,25 +279,24 @@ static bool ask_about_conflict(const series_reader *r, GError **error)
     return sim_delimited_fail(
         r->source->text, conflict->lines[1], error, "`%s` has several values for one time, here "
         "and in line %u. If they belong to different series, add%s. Otherwise add --repeats add "
-        "if they are parts of the traffic, or --repeats average if they measure the same. If "
+        "if they are parts of the traffic, or --repeats average if they measure the same. %sIf "
         "each row is a session, name its start, end and bytes with --column",
         conflict->series->name, conflict->lines[0],
-        *names ? names : " --column name=TITLE for each column that tells them apart");
+        *names ? names : " --column name=TITLE for each column that tells them apart",
+        r->source->notation.lacks_date
+            ? "If they are from different days, add --column date=TITLE or --repeats average. "
+            : "");
 }
 
-/* Saves the user a round of errors if the next one would ask for a unit. */
-static void also_ask_for_unit(const series_reader *r, GError *error)
+/* The rows of a conflict show how many series there will be once they are told apart. */
+static void also_ask_for_other_options(const series_reader *r, GError *error)
 {
-    bool has_values = false, has_unit = false;
-    ANALYSIS_EACH(const sim_throughput, series, r->all->all) {
-        has_values |= !series->is_skipped && series->has_values;
-        has_unit |= !series->is_skipped && series->origin != SIM_UNIT_FROM_NOWHERE;
-    }
-    if (!has_values || has_unit)
+    if (!r->values || r->values->len == 0)
         return;
+    const guint n = r->all->all->len / r->values->len * MAX(r->conflict.n_lines, 1);
     g_autofree char *first = error->message;
-    error->message = g_strdup_printf("%s. The unit is unknown, too. %s", first,
-                                     sim_series_unit_advice(r->all->step_s));
+    error->message = g_strconcat(first, sim_series_early_advice(r->all),
+                                 sim_series_kind_advice(r->all, n), NULL);
 }
 
 bool sim_throughputs_read(sim_throughputs *all, sim_source *source, GError **error)
@@ -311,7 +311,7 @@ bool sim_throughputs_read(sim_throughputs *all, sim_source *source, GError **err
         ask_about_conflict(&r, error);
     const sim_repeats repeats = source->request->repeats;
     if (*error)
-        also_ask_for_unit(&r, *error);
+        also_ask_for_other_options(&r, *error);
     else if (repeats == SIM_REPEATS_AUTO || (repeats == SIM_REPEATS_ADD && all->repeated == 0))
         sim_name_columns_find_unused(source);
     if (r.values) {

@@ -7,7 +7,10 @@
 
 #include "analysis/base/each.h"
 #include "sim/fit/numbers.h"
+#include "sim/fit/series_advice.h"
 #include "sim/fit/times.h"
+
+enum { MOST_COUNTED_INTERVALS = 10000 };
 
 static const double longest_session_s = 10 * 365 * 86400.0, fastest_session_bps = 1e12;
 
@@ -21,7 +24,7 @@ typedef struct session_reader {
     double snapshot_s;          /* the end of all sessions, if the file is a snapshot; or 0 */
     sim_measured_session first;
     int64_t intervals;          /* rows that are as long as the first, and in step with it */
-    bool has_later_interval;
+    GHashTable *rows_by_start;  /* the number of such rows in each of the first intervals */
     double share_error;         /* what the rounding of first_share has lost so far */
     guint first_in_part[SIM_SESSION_PARTS];     /* where the sessions of this file begin */
     int64_t *rows_with_sum;     /* for each column: in how many rows it is the sum of the others */
@@ -288,9 +291,30 @@ static void note_interval(session_reader *r)
     if (r->source->tally.rows[SIM_SKIP_NOT] == 1)
         r->first = *session;
     const double after_s = (double)session->start_s - r->first.start_s;
-    r->intervals += session->id == 0 && session->packed_duration == r->first.packed_duration &&
-                    fmod(after_s, sim_session_duration(session)) == 0;
-    r->has_later_interval |= after_s != 0;
+    if (session->id != 0 || session->packed_duration != r->first.packed_duration ||
+        fmod(after_s, sim_session_duration(session)) != 0)
+        return;
+    r->intervals++;
+    gpointer start = GUINT_TO_POINTER(session->start_s);
+    const guint n = GPOINTER_TO_UINT(g_hash_table_lookup(r->rows_by_start, start));
+    if (n > 0 || g_hash_table_size(r->rows_by_start) < MOST_COUNTED_INTERVALS)
+        g_hash_table_insert(r->rows_by_start, start, GUINT_TO_POINTER(n + 1));
+}
+
+/* Each cell or gateway has a row in every interval, whereas the number of flows varies. */
+static bool are_intervals_of_series(const session_reader *r)
+{
+    GHashTableIter all;
+    gpointer n;
+    double rows = 0, most = 0;
+    for (g_hash_table_iter_init(&all, r->rows_by_start); g_hash_table_iter_next(&all, NULL, &n);) {
+        rows += GPOINTER_TO_UINT(n);
+        most = fmax(most, GPOINTER_TO_UINT(n));
+    }
+    const guint starts = g_hash_table_size(r->rows_by_start);
+    return starts > 1 && rows >= 0.8 * most * starts &&
+           10 * r->intervals >= 9 * r->source->tally.rows[SIM_SKIP_NOT] &&
+           !sim_columns_have(r->source->columns, SIM_ROLE_DURATION);
 }
 
 static void keep_session_row(void *state, GError **error)
@@ -357,9 +381,8 @@ static bool check_session_columns(const sim_source *source, bool is_snapshot, GE
     return missing->len == 0 ||
            sim_delimited_fail(source->text, c->header_line, error, "if each row is a session, name "
                               "the columns with%s. If durations or bytes are plain numbers, also "
-                              "state their units, as in --unit s --unit B. If each row is a sample "
-                              "of throughput, add --column time=TITLE. The columns are %s",
-                              missing->str + 1, sim_columns_titles(c));
+                              "state their units, as in --unit s --unit B. %s. The columns are %s",
+                              missing->str + 1, SIM_SERIES_COLUMN_ADVICE, sim_columns_titles(c));
 }
 
 /* If one of three or more columns is the sum of the others, each session has exactly twice its
@@ -390,8 +413,9 @@ bool sim_measured_sessions_read(sim_measured_sessions *sessions, sim_source *sou
     sim_columns *c = source->columns;
     g_autofree double *bytes = g_new0(double, c->all->len);
     g_autofree int64_t *rows_with_sum = g_new0(int64_t, c->all->len);
+    g_autoptr(GHashTable) rows_by_start = g_hash_table_new(NULL, NULL);
     session_reader r = {.all = sessions, .source = source, .bytes = bytes,
-                        .rows_with_sum = rows_with_sum};
+                        .rows_with_sum = rows_with_sum, .rows_by_start = rows_by_start};
     translate_session_roles(c);
     if (c->time_above && !sim_columns_have(c, SIM_ROLE_END) &&
         !sim_columns_have(c, SIM_ROLE_DURATION))
@@ -405,7 +429,6 @@ bool sim_measured_sessions_read(sim_measured_sessions *sessions, sim_source *sou
     if (!sim_source_read(source, &reader, &r, error))
         return false;
     leave_out_summed_column(&r);
-    source->has_intervals = r.has_later_interval && !sim_columns_have(c, SIM_ROLE_DURATION) &&
-                            10 * r.intervals >= 9 * source->tally.rows[SIM_SKIP_NOT];
+    source->has_intervals = are_intervals_of_series(&r);
     return true;
 }

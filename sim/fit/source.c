@@ -2,6 +2,7 @@
 
 #include "sim/fit/source.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "sim/fit/times.h"
@@ -78,6 +79,23 @@ sim_skip sim_source_unread(sim_source *source, const char *cell, sim_skip why)
     return why;
 }
 
+/* Returns the length of a date without a time of 0:00, which spreadsheets and databases append. If
+ * the date has another time of day, it needs no second column, and this returns 0. */
+static int length_of_bare_date(const char *date)
+{
+    const char *clock = strchr(date, ':');
+    if (!clock)
+        return (int)strlen(date);
+    sim_notation notation = {0};
+    double seconds;
+    if (sim_cell_time(&notation, date, 0, &seconds) != SIM_CELL_VALUE ||
+        fmod(seconds + notation.offset_s, 86400) != 0)
+        return 0;
+    while (clock > date && g_ascii_isdigit(clock[-1]))
+        clock--;
+    return (int)(clock - date);
+}
+
 sim_cell_state sim_source_time(sim_source *source, const sim_row *row, sim_role role,
                                double *seconds)
 {
@@ -90,12 +108,13 @@ sim_cell_state sim_source_time(sim_source *source, const sim_row *row, sim_role 
     const char *cell = sim_row_text(row, columns->first[role]);
     const double unit = source->has_false_time_unit
         ? 1 : sim_column_at(columns, columns->first[role])->unit;
-    const size_t digits = strspn(cell, "0123456789");
-    const bool is_hour = unit == 3600 && digits > 0 && !cell[digits];
+    const double stated = source->notation.units[SIM_DIMENSION_TIME].size;
     char whole[80];
-    if (*date && digits <= 2 && (cell[digits] == ':' || is_hour)) {
-        g_snprintf(whole, sizeof whole, "%s %s%s", date, cell, is_hour ? ":00" : "");
-        cell = strchr(date, ':') && is_hour ? date : whole;
+    if (*date && sim_cell_is_time_of_day(cell, unit > 0 ? unit : stated)) {
+        const int length = length_of_bare_date(date);
+        g_snprintf(whole, sizeof whole, "%.*s %s%s", length, date, cell,
+                   strchr(cell, ':') ? "" : ":00");
+        cell = length > 0 ? whole : date;
     }
     sim_cell_state state = sim_cell_time(&source->notation, cell, unit, seconds);
     if (state != SIM_CELL_VALUE && state != SIM_CELL_EMPTY)
@@ -131,7 +150,9 @@ static bool check_tally(const sim_source *source, GError **error)
     if (used > 0 && used >= sim_tally_rows_from(tally, SIM_SKIP_CELLS))
         return source->notation.has_clock ||
                sim_delimited_fail(source->text, 0, error, "expected times of day, found only "
-                                  "dates: the busy hour cannot be found");
+                                  "dates: the busy hour cannot be found. If another column has the "
+                                  "time of day, add --column time=TITLE, and "
+                                  "--unit h if it counts hours");
     g_autofree char *unread = g_utf8_make_valid(source->unread, -1);
     g_autofree char *example = *unread ? g_strdup_printf(", such as `%s`", unread) : g_strdup("");
     return sim_delimited_fail(
@@ -139,8 +160,28 @@ static bool check_tally(const sim_source *source, GError **error)
         "found %" G_GINT64_FORMAT " of %" G_GINT64_FORMAT " rows %s%s%s", tally->rows[worst],
         sim_tally_rows_from(tally, SIM_SKIP_NOT), sim_skip_text(worst), example,
         worst == SIM_SKIP_TIME_UNIT ? ": add its unit, such as --unit s, or save dates as text"
-        : worst == SIM_SKIP_TIME ? ": expected a time such as 2026-03-04 20:15:00 or 1772655300"
+        : worst == SIM_SKIP_TIME ? ": expected a time such as 2026-03-04 20:15:00 or 1772655300. "
+                                   "If another column has one, name it with --column"
         : "");
+}
+
+/* Exports that were joined repeat their header. With other titles, the rows below it would be read
+ * in the wrong roles. */
+static void refuse_other_header(const sim_source *source, const sim_row *row, GError **error)
+{
+    const sim_columns *columns = source->columns;
+    const int time = columns->first[SIM_ROLE_TIME];
+    if (time < 0 || !*sim_row_text(row, time) ||
+        strcmp(sim_row_text(row, time), sim_column_at(columns, time)->title) != 0)
+        return;
+    bool is_same = row->n == columns->all->len;
+    /* The first cell may begin with a byte order mark. */
+    for (int i = 1; i < (int)row->n && is_same; i++)
+        is_same = strcmp(row->cells[i], sim_column_at(columns, i)->title) == 0;
+    if (!is_same)
+        sim_delimited_fail(source->text, row->line, error, "this header differs from that in line "
+                           "%" G_GINT64_FORMAT ": put each table of traffic into a file of its "
+                           "own, and give --from for each", columns->header_line);
 }
 
 static void count_source_row(sim_source *source, const sim_row *row, sim_skip why)
@@ -175,6 +216,8 @@ static int64_t read_rows_from(sim_source *source, int64_t from, const sim_row_re
         count_source_row(source, row, why);
         if (why == SIM_SKIP_NOT && !*error)
             reader->keep(state, error);
+        else if (!*error)
+            refuse_other_header(source, row, error);
     }
     return 0;
 }

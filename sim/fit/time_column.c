@@ -73,6 +73,35 @@ static bool begins_with_unix_seconds(const sim_source *source)
     return cell && *cell == '1' && strspn(cell, "0123456789") == 10;
 }
 
+static bool is_date_with_year(const char *cell)
+{
+    g_autofree char *text = g_strconcat(cell, strchr(cell, ':') ? "" : " 0:00", NULL);
+    sim_notation notation = {0};
+    double seconds;
+    return sim_cell_time(&notation, text, 0, &seconds) == SIM_CELL_VALUE &&
+           seconds >= SIM_FIRST_UNIX_TIME;
+}
+
+/* Beside times of day, a column of dates is their date, whatever its title. As the name of a
+ * series it would add all days together. unit: that of times that are plain numbers. */
+static void find_date_column(const sim_source *source, double unit)
+{
+    sim_columns *columns = source->columns;
+    sim_source_rewind(source);
+    const sim_row *row = sim_source_peek(source);
+    if (!row || sim_columns_have(columns, SIM_ROLE_DATE) ||
+        !sim_cell_is_time_of_day(sim_row_text(row, first_time_column(columns)), unit))
+        return;
+    for (int i = 0; i < (int)columns->all->len; i++) {
+        sim_column *column = sim_column_at(columns, i);
+        if (column->role == SIM_ROLE_NONE && is_date_with_year(sim_row_text(row, i))) {
+            column->role = SIM_ROLE_DATE;
+            sim_columns_index(columns);
+            return;
+        }
+    }
+}
+
 void sim_time_column_inspect(sim_source *source)
 {
     const int column = first_time_column(source->columns);
@@ -81,6 +110,7 @@ void sim_time_column_inspect(sim_source *source)
     const double in_title = sim_column_at(source->columns, column)->unit;
     const double stated = source->notation.units[SIM_DIMENSION_TIME].size;
     source->notation.has_serial_dates = has_serial_dates(source, in_title > 0 ? in_title : stated);
+    find_date_column(source, in_title > 0 ? in_title : stated);
     source->notation.hyphen = meaning_of_hyphen(source);
     source->has_false_time_unit = in_title == 1e-3 && stated != in_title &&
                                   begins_with_unix_seconds(source);

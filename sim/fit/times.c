@@ -226,6 +226,8 @@ static int64_t days_of_date(sim_notation *notation, const time_parts *parts, con
         month = f[first == 'm' ? 0 : 1];
         day = f[first == 'd' ? 0 : first == 'm' ? 1 : 2];
     }
+    /* strptime and spreadsheets supply the year 1900 for a time that has none. */
+    year = year == 1900 ? 1970 : year;
     year += year < 70 ? 2000 : year < 100 ? 1900 : 0;
     if (year < 1970 || year > 9999 || month > 12 || day > 31 ||
         !g_date_valid_dmy((GDateDay)day, (GDateMonth)month, (GDateYear)year))
@@ -293,6 +295,12 @@ bool sim_cell_is_date_time(const char *cell)
            notation.has_clock && !notation.lacks_date;
 }
 
+bool sim_cell_is_time_of_day(const char *cell, double unit)
+{
+    const size_t digits = strspn(cell, "0123456789");
+    return digits > 0 && digits <= 2 && (cell[digits] == ':' || (!cell[digits] && unit == 3600));
+}
+
 /* Reads 202603042015 and 20260304201500, which are too large or too small for Unix times. */
 static bool is_compact_time(sim_notation *notation, const char *cell, double *seconds)
 {
@@ -347,6 +355,12 @@ sim_cell_state sim_cell_time(sim_notation *notation, const char *cell, double un
         return SIM_CELL_EMPTY;
     if (unit == 0 && is_compact_time(notation, cell, seconds))
         return SIM_CELL_VALUE;
+    /* Some logs put a colon behind a Unix time. */
+    char digits[11];
+    if (strspn(cell, "0123456789") == 10 && strcmp(cell + 10, ":") == 0) {
+        g_strlcpy(digits, cell, sizeof digits);
+        cell = digits;
+    }
     double number;
     bool is_number = cell[strspn(cell, "0123456789.,eE+")] == '\0' &&
                      sim_cell_quantity(notation, cell, SIM_DIMENSION_TIME, 1, &number) ==

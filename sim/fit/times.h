@@ -22,3 +22,5 @@ double sim_local_to_utc(GTimeZone *zone, double seconds);
  * 2d1h30m. */
 sim_cell_state sim_cell_duration(sim_notation *notation, const char *cell, double unit,
                                  double *seconds);
+/* Is this a time such as 20:15, or a whole hour? unit: that of a plain number, in seconds. */
+bool sim_cell_is_time_of_day(const char *cell, double unit);

@@ -6,9 +6,12 @@
 
 #include "sim/units/measured.h"
 
-/* A word also begins and ends where the case changes, as in ifHCInOctets. */
-#define WORD_START "(?:(?<![a-z0-9])|(?-i:(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])))"
-#define WORD_END "(?:(?![a-z0-9])|(?-i:(?<=[a-z])(?=[A-Z])|(?<=x)(?=kB)))"
+/* A word also begins and ends where the case changes, as in ifHCInOctets. No word begins with
+ * rx or tx, so one ends behind these letters, as in RXbytes. */
+#define BEHIND_RX "(?<=(?<![a-z])[rt]x)"
+#define WORD_START "(?:(?<![a-z0-9])|" BEHIND_RX \
+                   "|(?-i:(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])))"
+#define WORD_END "(?:(?![a-z0-9])|" BEHIND_RX "(?![0-9])|(?-i:(?<=[a-z])(?=[A-Z])))"
 #define WORDS(list) WORD_START "(" list ")" WORD_END
 
 #define IN_WORDS "in|in(?:bound|put|coming)|ingress"
@@ -28,7 +31,7 @@ static const char *const title_patterns[SIM_TITLE_PARTS] = {
                         WORDS("totale?|sum(?! *(\\(|by))|all|overall|gesamt|summe"),
     [SIM_TITLE_STATISTIC] = WORDS("max(imum)?(?! *(\\(|by))|minimum|(?<![0-9][ _-]|/|per )min|peak|"
                                   "p9[059]|9[059]th|percentile|capacity|limit|threshold"),
-    [SIM_TITLE_PACKETS] = WORDS("packets?(?! ?(core|gateway|data))|pkts?|[km]?pps") "|[rt]xpck",
+    [SIM_TITLE_PACKETS] = "packets|pkts|" WORDS("packet(?! ?(core|gateway|data))|pkt|pck|[km]?pps"),
     [SIM_TITLE_COUNT] = WORDS("sessions|users|clients|connections|subscribers|peers|count|"
                               "(id|index)$"),
     [SIM_TITLE_STORAGE] = WORDS("mem(ory)?|ram|disk|swap|storage"),
@@ -132,11 +135,12 @@ static bool is_case_change(const char *title, int at)
 }
 
 /* A single letter after a change of case is not taken for a unit, so linkB/s is not read as B/s.
- * The prefix k changes no case, and is recognised only after rx and tx. */
+ * Without a change of case, a unit can only follow rx or tx. */
 static bool may_start_unit(const char *title, int at)
 {
     return at == 0 || (is_title_border(title[at - 1]) && title[at - 1] != '/') ||
-           g_str_has_prefix(title + at - 1, "xkB") ||
+           (at >= 2 && strchr("rRtT", title[at - 2]) && strchr("xX", title[at - 1]) &&
+            g_ascii_isalpha(title[at + 1])) ||
            (is_case_change(title, at) && g_ascii_isalpha(title[at + 1]) &&
             g_ascii_strncasecmp(title + at, "Bps", 3) != 0);
 }
@@ -199,6 +203,11 @@ sim_title_unit sim_title_traffic_unit(const char *title)
         return (sim_title_unit){SIM_UNIT_CERTAIN, SIM_DIMENSION_RATE, 8 * unit.size, unit.start,
                                 unit.end};
     return unit;
+}
+
+bool sim_title_suggests_traffic(const char *title)
+{
+    return sim_title_has(title, SIM_TITLE_TRAFFIC) || sim_title_traffic_unit(title).size > 0;
 }
 
 char *sim_title_without_unit(const char *title, sim_title_unit unit)

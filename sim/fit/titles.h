@@ -65,5 +65,7 @@ typedef struct sim_title_unit {
 sim_title_unit sim_title_find_unit(const char *title, sim_dimension dimension);
 /* Finds a unit of rate, or else one of volume. */
 sim_title_unit sim_title_traffic_unit(const char *title);
+/* Does the title have a word for traffic, or a unit of it? */
+bool sim_title_suggests_traffic(const char *title);
 /* Returns the title without the unit. g_free. */
 char *sim_title_without_unit(const char *title, sim_title_unit unit);

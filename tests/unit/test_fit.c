@@ -446,6 +446,65 @@ Test(fit, intervals_are_not_taken_for_sessions_silently)
     gives(text->str, (sim_fit_request){COLUMNS(ROLE(TIME, "1"))}, 10, NULL);
 }
 
+Test(fit, flows_in_fixed_windows_are_sessions)
+{
+    g_autoptr(GString) text = g_string_new("start,end,bytes\n");
+    for (int window = 0; window < 144; window++)
+        for (int flow = 0; flow < (window % 2 ? 20 : 60); flow++)
+            g_string_append_printf(text, "%d,%d,18750000\n", FIT_MIDNIGHT + 600 * window,
+                                   FIT_MIDNIGHT + 600 * window + 600);
+    gives(text->str, plain, 10, NULL);
+}
+
+Test(fit, events_of_many_users_are_added_in_their_hour)
+{
+    g_autoptr(GString) text = g_string_new("time,host,MB,network\n");
+    for (int i = 0; i < 100; i++)
+        g_string_append_printf(text, "%d,h%d,%d,4G\n", FIT_MIDNIGHT + 7200 * i + i * i * 97 % 7000,
+                               i < 20 ? 0 : i, 1 + i % 3);
+    g_string_append_printf(text, "%d,h0,150,5G\n%d,h0,150,5G\n%d,rare,150,5G\n",
+                           FIT_MIDNIGHT - 9000, FIT_MIDNIGHT - 9000, FIT_MIDNIGHT - 8000);
+    gives(text->str, plain, 1, "irregular");
+}
+
+Test(fit, seconds_without_events_are_idle)
+{
+    g_autoptr(GString) text = g_string_new("time,kB\n");
+    for (int t = 0; t <= 600; t += t % 100 == 49 ? 51 : 1)
+        for (int event = 0; event < 1 + 2 * (t % 2); event++)
+            g_string_append_printf(text, "%d,125\n", FIT_MIDNIGHT + t);
+    gives(text->str, (sim_fit_request){.repeats = SIM_REPEATS_ADD}, 1, "irregular");
+}
+
+static double granted(int column, int seconds)
+{
+    return fmin(noisy(0, seconds), column == 0 ? INFINITY : 60);
+}
+
+Test(fit, columns_of_different_quantities_are_not_made_sites_silently)
+{
+    g_autofree char *capped = day_of("requested,granted", 300, " Mb/s", granted);
+    gives(capped, plain, 160, "add --column ignore=granted");
+    gives(capped, (sim_fit_request){COLUMNS(ROLE(IGNORED, "granted"))}, 100, NULL);
+    gives(capped, (sim_fit_request){.series = SIM_SERIES_SITES}, 160, NULL);
+    g_autofree char *table = day_of("used_mbps,free_mbps,cpu,latency", 300, "", noisy);
+    gives(table, plain, 300, "--column rate=TITLE");
+    gives(table, (sim_fit_request){COLUMNS(ROLE(RATE, "used_mbps"))}, 100, NULL);
+    g_autofree char *places = day_of("Lyon Mb/s,Nice Mb/s,Lyon users,Nice users", 300, "", noisy);
+    gives(places, plain, 300, NULL);
+}
+
+Test(fit, one_error_names_all_options_that_may_be_needed)
+{
+    g_autoptr(GString) text = g_string_new("time,attempts,cell,volume\n");
+    for (int i = 0; i < 80; i++)
+        g_string_append_printf(text, "%d,%d,c%d,%d\n", FIT_MIDNIGHT + i / 40 * 900, i, i % 40, i);
+    static const char *const options[] = {"--column name=cell", "`volume`, `attempts` are traffic",
+                                          "--unit B", "--series gateways"};
+    for (size_t i = 0; i < G_N_ELEMENTS(options); i++)
+        is_refused(text->str, plain, options[i]);
+}
+
 Test(fit, a_column_of_session_totals_is_found_by_its_values)
 {
     gives("start,duration_s,a (MB),b (MB),c (MB)\n1772496000,3600,50,400,450\n",
@@ -505,6 +564,50 @@ Test(fit, dates_without_a_year_count_from_new_year)
 {
     begins_at("time,Mbit/s\nJan 2 20:00,9\nJan 2 21:00,1\n", plain, 44 * 3600);
     is_refused("time,Mbit/s\n02-08 20:00,9\n", plain, "--dates");
+}
+
+Test(fit, a_date_takes_the_time_of_day_of_another_column)
+{
+    begins_at("date,hour,Mbit/s\n2026-03-03 0:00,7,1\n2026-03-03 0:00,8,9\n", plain,
+              FIT_MIDNIGHT + 8 * 3600);
+    begins_at("date,hour,Mbit/s\n2026-03-03 07:30,7,1\n2026-03-03 08:30,8,9\n", plain,
+              FIT_MIDNIGHT + 8.5 * 3600);
+    begins_at("d,n,Mbit/s\n2026-03-03,7,9\n2026-03-04,7,1\n",
+              (sim_fit_request){COLUMNS(ROLE(TIME, "n")), .units[SIM_DIMENSION_TIME] = {3600, "h"}},
+              FIT_MIDNIGHT + 7 * 3600);
+    gives("dia,time,Mbit/s\n20260303,7:00,9\n20260303,8:00,2\n20260304,7:00,1\n", plain, 9, "apart");
+    begins_at("time,Mbit/s\n1900-01-01 20:00,9\n1900-01-01 21:00,1\n", plain, 20 * 3600);
+}
+
+Test(fit, logs_with_an_incomplete_header_are_read_by_numbers)
+{
+    const sim_fit_request request = {COLUMNS(ROLE(TIME, "1"), ROLE(RATE, "2"), ROLE(RATE, "3")),
+                                     STATED_RATE(1e6, "Mbit/s")};
+    gives("1772496600 7000000 9000000\n1772496300 4 1 8 2\n1772496000 2 3 8 9\n", request, 5,
+          "less than an hour");
+    gives("    in   out\n\n1772496000: 4 1\n1772496300: 2 3\n", request, 5, "less than an hour");
+}
+
+Test(fit, a_header_may_be_a_comment_above_a_row_of_types)
+{
+    gives("#titles\tts\tuid\tduration\tbytes\n#kinds\ttime\ttext\treal\tcount\n"
+          "1772496000\ta\t3600 s\t450000000\n", (sim_fit_request){COLUMNS(ROLE(START, "ts"))}, 1,
+          "few sessions");
+}
+
+Test(fit, a_later_header_must_have_the_same_titles)
+{
+    gives("time,Mbit/s,cpu\n1772496000,5,70\ntime,Mbit/s,cpu\n1772496300,5,90\n", plain, 5, "less");
+    is_refused("time,Mbit/s,cpu\n1772496000,5,70\ntime,cpu,Mbit/s\n1772496300,90,5\n", plain,
+               ":3: this header differs from that in line 1");
+}
+
+Test(fit, words_follow_rx_and_tx_without_a_mark)
+{
+    g_autofree char *text = day_of("RXbytes,TXbytes,RXpackets,txpackets", 300, "", noisy);
+    g_autoptr(sim_fit_result) fit = fits(text, (sim_fit_request){STATED_RATE(8, "B/s")}, 0.0024,
+                                         NULL);
+    cr_assert_null(fit->demand->sites);
 }
 
 Test(fit, unix_seconds_under_a_title_in_milliseconds)

@@ -1,0 +1,121 @@
+/* See quantities.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/fit/quantities.h"
+
+#include <string.h>
+
+#include "analysis/base/each.h"
+#include "sim/fit/titles.h"
+
+/* Returns the words of the series' column, but none for traffic, a direction or a unit; g_free. */
+static char *words_of_column(const sim_throughput *series)
+{
+    const char *labels_end = series->has_labels ? strrchr(series->gateway, '"') : NULL;
+    const char *column = labels_end ? labels_end + 1 : series->gateway;
+    g_autofree char *words = sim_title_plain_words(g_strdup(column));
+    return sim_title_key(words, column);
+}
+
+static bool has_plain_column(const sim_throughput *series)
+{
+    g_autofree char *words = words_of_column(series);
+    return !*words;
+}
+
+static char *stem_of_column(const sim_throughput *series)
+{
+    return g_strstrip(sim_title_without(words_of_column(series), SIM_TITLE_SERIAL));
+}
+
+/* Beside a column such as "throughput", one such as "forecast" is hardly another site. */
+static void doubt_columns_beside_plain(const sim_throughputs *all)
+{
+    g_autoptr(GHashTable) files = g_hash_table_new(NULL, NULL);
+    ANALYSIS_EACH(const sim_throughput, series, all->counted)
+        if (has_plain_column(series))
+            g_hash_table_add(files, GINT_TO_POINTER(series->file));
+    ANALYSIS_EACH(sim_throughput, series, all->counted)
+        if (g_hash_table_contains(files, GINT_TO_POINTER(series->file)) &&
+            !has_plain_column(series) && !series->is_selected && !sim_series_is_chosen(series) &&
+            !(series->doubts >> SIM_DOUBT_UNLIKE_OTHERS & 1))
+            sim_series_doubt(series, SIM_DOUBT_BESIDE_PLAIN);
+}
+
+/* Has neither the user nor an earlier warning said what this column is? */
+static bool is_open_column(const sim_throughputs *all, const sim_throughput *series)
+{
+    const unsigned earlier = 1u << SIM_DOUBT_BESIDE_PLAIN | 1u << SIM_DOUBT_SEVERAL_QUANTITIES;
+    return !series->is_selected && !sim_series_is_chosen(series) && !(series->doubts & earlier) &&
+           (series->has_labels || all->kind == SIM_SERIES_BY_TITLE);
+}
+
+/* Is this a column of numbers that are not traffic, such as a latency? */
+static bool is_other_quantity(const sim_throughput *series)
+{
+    const unsigned no_traffic = 1u << SIM_DOUBT_NO_UNIT | 1u << SIM_DOUBT_TITLE_OF_NO_TRAFFIC |
+                                1u << SIM_DOUBT_TINY | 1u << SIM_DOUBT_NEGATIVE;
+    return (series->is_skipped && series->has_values) || series->doubts & no_traffic;
+}
+
+/* A file of places repeats their names for a further quantity, as in "Madrid sessions". If two
+ * other quantities have columns without that name, the titles of the file name quantities. */
+static bool has_titles_of_quantities(const sim_throughputs *all, int file, const char *stem)
+{
+    g_autofree char *word = g_strdup_printf(" %s ", stem);
+    guint n = 0;
+    ANALYSIS_EACH(const sim_throughput, other, all->all) {
+        if (other->file != file || !is_other_quantity(other))
+            continue;
+        g_autofree char *words = sim_title_without(sim_title_plain_words(g_strdup(other->name)),
+                                                   SIM_TITLE_SERIAL);
+        g_autofree char *padded = g_strdup_printf(" %s ", words);
+        if (strstr(padded, word))
+            return false;
+        n++;
+    }
+    return n >= 2;
+}
+
+/* If each row names its site or gateway, its columns are probably different quantities too. */
+static void doubt_columns_of_quantities(const sim_throughputs *all)
+{
+    g_autofree char *first = NULL;
+    int file = 0;
+    bool names_quantities = false;
+    ANALYSIS_EACH(sim_throughput, series, all->counted) {
+        g_autofree char *stem = stem_of_column(series);
+        if (!first || series->file != file) {
+            g_free(first);
+            first = g_steal_pointer(&stem);
+            file = series->file;
+            names_quantities = series->has_labels || has_titles_of_quantities(all, file, first);
+        } else if (names_quantities && strcmp(stem, first) != 0 && is_open_column(all, series)) {
+            sim_series_doubt(series, SIM_DOUBT_SEVERAL_QUANTITIES);
+        }
+    }
+}
+
+/* Gateways of one site share its traffic evenly, so only different names are compared. */
+static void doubt_alike_columns(const sim_throughputs *all, const sim_probes *probes)
+{
+    enum { MOST_COMPARED = 32 };
+    if (all->counted->len > MOST_COMPARED)
+        return;
+    ANALYSIS_EACH(sim_throughput, series, all->counted) {
+        g_autofree char *stem = stem_of_column(series);
+        ANALYSIS_EACH(sim_throughput, other, all->counted) {
+            g_autofree char *other_stem = stem_of_column(other);
+            if (other->number < series->number && other->file == series->file &&
+                other->directions == series->directions && strcmp(stem, other_stem) != 0 &&
+                is_open_column(all, series) && sim_probes_are_alike(probes, series, other))
+                sim_series_doubt(series, SIM_DOUBT_ALIKE);
+        }
+    }
+}
+
+void sim_quantities_check(const sim_throughputs *all, const sim_probes *probes)
+{
+    doubt_columns_beside_plain(all);
+    doubt_columns_of_quantities(all);
+    doubt_alike_columns(all, probes);
+}
