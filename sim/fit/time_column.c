@@ -82,14 +82,14 @@ static bool is_date_with_year(const char *cell)
            seconds >= SIM_FIRST_UNIX_TIME;
 }
 
-/* Beside times of day, a column of dates is their date, whatever its title. As the name of a
- * series it would add all days together. unit: that of times that are plain numbers. */
+/* Beside the times of day of series, a column of dates is their date, whatever its title. As the
+ * name of a series it would add all days together. unit: that of times that are plain numbers. */
 static void find_date_column(const sim_source *source, double unit)
 {
     sim_columns *columns = source->columns;
     sim_source_rewind(source);
     const sim_row *row = sim_source_peek(source);
-    if (!row || sim_columns_have(columns, SIM_ROLE_DATE) ||
+    if (!row || columns->has_sessions || sim_columns_have(columns, SIM_ROLE_DATE) ||
         !sim_cell_is_time_of_day(sim_row_text(row, first_time_column(columns)), unit))
         return;
     for (int i = 0; i < (int)columns->all->len; i++) {
