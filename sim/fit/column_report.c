@@ -95,8 +95,8 @@ static void warn_of_untimed_bytes(const sim_source *source, sim_fit_texts *texts
         bytes += column->bytes;
     if (source->untimed_bytes > 0.02 * bytes)
         sim_fit_warn(texts, "sessions without a duration (first in line %" G_GINT64_FORMAT ") were "
-                     "left out, although they have %.0f %% of all bytes: export finer durations, "
-                     "or add a throughput series with a second --from",
+                     "left out, although they have %.0f %% of all bytes. If these bytes are real, "
+                     "add --outliers keep, which gives each such session 1 s",
                      source->tally.first_line[SIM_SKIP_NO_DURATION],
                      100 * source->untimed_bytes / bytes);
 }

@@ -121,7 +121,7 @@ static bool group_series(demand_fit *fit, GError **error)
     if (kind == SIM_SERIES_BY_TITLE && n > SIM_MOST_GATEWAYS)
         return sim_fit_fail(error, "new: %u series are many for gateways or sites%s%s", n,
                             sim_series_kind_advice(fit->data->series, n),
-                            sim_series_early_advice(fit->data->series));
+                            sim_series_early_advice(fit->data->series, true));
     if (sites->len > 1)
         fit->demand->sites = g_steal_pointer(&sites);
     else if (n > 1 && kind != SIM_SERIES_SESSIONS)

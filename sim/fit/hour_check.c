@@ -6,6 +6,7 @@
 
 #include "analysis/base/each.h"
 #include "analysis/base/format.h"
+#include "sim/fit/series_advice.h"
 #include "sim/fit/series_report.h"
 
 /* A smaller change of the throughput is not worth a warning. */
@@ -126,8 +127,7 @@ static bool check_samples_in_hour(const checked_hour *c)
                      "another --hour%s", sim_series_names(c->all, sparse),
                      sim_fit_rate_text(sparse_bps), 100 * lowest,
                      c->all->counted->len > 1 && ((sim_throughput *)sparse->pdata[0])->has_labels
-                         ? ". If the names are only remarks on a single series, leave their column "
-                           "out with --column ignore=TITLE" : "");
+                         ? ". " SIM_SERIES_GAP_ADVICE : "");
     return !is_sparse;
 }
 

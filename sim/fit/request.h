@@ -74,7 +74,7 @@ typedef enum sim_series_kind {
     SIM_SERIES_SESSIONS
 } sim_series_kind;
 
-/* The treatment of spikes in a series, and of sessions whose counters stand at 2^32. */
+/* The treatment of spikes in a series, and of sessions with counters at 2^32 or no duration. */
 typedef enum sim_outliers { SIM_OUTLIERS_AUTO, SIM_OUTLIERS_KEEP, SIM_OUTLIERS_DROP } sim_outliers;
 /* The treatment of several values that a series has for one time. */
 typedef enum sim_repeats { SIM_REPEATS_AUTO, SIM_REPEATS_ADD, SIM_REPEATS_AVERAGE } sim_repeats;

@@ -100,6 +100,46 @@ void sim_series_add_sample(sim_throughputs *all, sim_throughput *series, const s
     series->highest_bps = fmax(series->highest_bps, bps);
 }
 
+static void scale_series(sim_throughput *series, double factor)
+{
+    GHashTableIter days;
+    gpointer value;
+    for (g_hash_table_iter_init(&days, series->days); g_hash_table_iter_next(&days, NULL, &value);)
+        for (int i = 0; i < SIM_DAY_QUARTERS; i++) {
+            quarter_summary *quarter = (quarter_summary *)value + i;
+            quarter->mean_bps *= (float)factor;
+            quarter->highest_bps *= (float)factor;
+        }
+    for (guint i = 0; series->spikes && i < series->spikes->len; i++) {
+        sim_spike *spike = &g_array_index(series->spikes, sim_spike, i);
+        spike->sample.value *= factor;
+        spike->level_bps *= factor;
+    }
+    series->lowest_bps *= factor;
+    series->highest_bps *= factor;
+    series->level_bps *= factor;
+}
+
+static void set_samples(sim_throughput *series, const sim_throughput *from)
+{
+    series->days = from->days;
+    series->spikes = from->spikes;
+    series->samples = from->samples;
+    series->earliest_s = from->earliest_s;
+    series->latest_s = from->latest_s;
+    series->lowest_bps = from->lowest_bps;
+    series->highest_bps = from->highest_bps;
+    series->level_bps = from->level_bps;
+}
+
+void sim_series_take_samples(sim_throughput *series, sim_throughput *other, double factor)
+{
+    const sim_throughput before = *series;
+    scale_series(other, factor);
+    set_samples(series, other);
+    set_samples(other, &before);
+}
+
 /* The mean of the rate holds a number of bits until all parts have been added. */
 static void add_to_period_rate(sim_period_rate *rate, double mean_bps, double highest_bps,
                                double covered_s)

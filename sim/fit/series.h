@@ -137,6 +137,8 @@ sim_throughput *sim_throughputs_add(sim_throughputs *all, const char *title, con
 /* Adds a checked sample, in bit/s, to the summary of its quarter. */
 void sim_series_add_sample(sim_throughputs *all, sim_throughput *series, const sim_sample *sample);
 void sim_series_add_spike(sim_throughputs *all, sim_throughput *series, const sim_spike *spike);
+/* Exchanges the checked samples of two series. Those of `other` are multiplied by the factor. */
+void sim_series_take_samples(sim_throughput *series, sim_throughput *other, double factor);
 bool sim_series_has_day(const sim_throughput *series, int64_t day);
 /* first: the first quarter, counted from 1970. */
 sim_period_rate sim_series_rate(const sim_throughput *series, int64_t first, int64_t n,

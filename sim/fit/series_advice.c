@@ -52,7 +52,7 @@ const char *sim_series_kind_advice(const sim_throughputs *all, guint n)
           "or, for tunnels or users, --series sessions";
 }
 
-const char *sim_series_early_advice(const sim_throughputs *all)
+const char *sim_series_early_advice(const sim_throughputs *all, bool are_in_doubt)
 {
     g_autoptr(GPtrArray) numeric = g_ptr_array_new();
     bool has_unit = false, lacks_unit = false, is_chosen = true;
@@ -65,7 +65,7 @@ const char *sim_series_early_advice(const sim_throughputs *all)
                       sim_title_suggests_traffic(series->column);
         is_chosen &= series->is_selected || sim_series_is_chosen(series);
     }
-    if (numeric->len == 0)
+    if (numeric->len == 0 || (has_unit && !are_in_doubt))
         return "";
     g_autoptr(GPtrArray) columns = sim_series_columns(numeric);
     const char *choice = is_chosen || columns->len == 1 ? ""

@@ -13,6 +13,11 @@
     "separate date needs --column date=TITLE. Plain numbers need a unit, such as --unit bit/s " \
     "for rates, --unit B for volumes and counters, and --unit s or h for times that count from 0"
 
+/* The sentence for series with many gaps, whose rows name them. */
+#define SIM_SERIES_GAP_ADVICE \
+    "If a missing row means no traffic, or the names are only remarks on one series, the demand " \
+    "is too high: leave their column out with --column ignore=TITLE, and add --repeats add"
+
 /* Returns the titles of the series' columns, each once. Those that suggest traffic come first. */
 GPtrArray *sim_series_columns(const GPtrArray *series);
 /* Lists the columns of these series, or their names if they are all from one column. */
@@ -23,5 +28,6 @@ const char *sim_series_list(const GPtrArray *series);
 const char *sim_series_unit_advice(double step_s);
 /* n: the expected number of gateways or sites. */
 const char *sim_series_kind_advice(const sim_throughputs *all, guint n);
-/* Asks for units and for the columns of traffic, before the series have been checked. */
-const char *sim_series_early_advice(const sim_throughputs *all);
+/* Asks for units and for the columns of traffic, before the series have been checked. If some have
+ * a unit, the checks may need no help, so this only asks if the series are in doubt anyway. */
+const char *sim_series_early_advice(const sim_throughputs *all, bool are_in_doubt);

@@ -109,14 +109,32 @@ static bool is_unformatted_copy(const sim_throughput *series, sim_throughput *ot
            sim_probes_correlation(probes, series, single) > 0.99;
 }
 
+/* A rate such as 15 Mbit/s may be rounded by 3 %. Its copy has all digits, and the two together
+ * show the copy's unit: bits or bytes, times a power of 1000. */
+static void take_digits_of_copy(sim_throughput *formatted, sim_throughput *copy,
+                                const sim_probes *probes)
+{
+    if (formatted->dimension != SIM_DIMENSION_RATE || copy->dimension != SIM_DIMENSION_RATE)
+        return;
+    g_autoptr(GPtrArray) single = g_ptr_array_new();
+    g_ptr_array_add(single, formatted);
+    const double ratio = sim_probes_ratio(probes, copy, single);
+    for (int bits = 1; bits <= 8; bits += 7) {
+        const double unit = bits * pow(1000, round(log10(ratio / bits) / 3));
+        if (fabs(ratio / unit - 1) < 0.02)
+            sim_series_take_samples(formatted, copy, unit);
+    }
+}
+
 static void leave_out_unformatted_copies(sim_throughputs *all, const sim_probes *probes)
 {
     const guint n = MIN(all->counted->len, MOST_COMPARED);
     for (guint i = 0; i < n; i++) {
         sim_throughput *series = all->counted->pdata[i];
-        for (guint k = 0; k < n && series->origin != SIM_UNIT_FROM_FILE; k++)
-            if (is_unformatted_copy(series, all->counted->pdata[k], probes))
-                sim_series_leave_out(series, "ignored: a copy");
+        for (guint k = 0; k < n && series->origin != SIM_UNIT_FROM_FILE && !series->left_out; k++)
+            if (is_unformatted_copy(series, all->counted->pdata[k], probes) &&
+                sim_series_leave_out(series, "ignored: a copy"))
+                take_digits_of_copy(all->counted->pdata[k], series, probes);
     }
     list_counted_series(all);
 }

@@ -98,8 +98,7 @@ static const struct {
         "idle", "If each row is a session, name its start, duration and bytes with --column", NULL},
     [SIM_DOUBT_PATCHY] = {
         "many gaps were filled with the mean of the samples around them",
-        "If the names are only remarks on a single series, the demand is several times too high: "
-        "leave their column out with --column ignore=TITLE", NULL},
+        SIM_SERIES_GAP_ADVICE, NULL},
     [SIM_DOUBT_COPIED_ROWS] = {
         "several rows have the same time and value, and count once",
         "If they are different sources, the demand is at least twice as high: add --repeats add",

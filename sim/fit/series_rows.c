@@ -295,7 +295,7 @@ static void also_ask_for_other_options(const series_reader *r, GError *error)
         return;
     const guint n = r->all->all->len / r->values->len * MAX(r->conflict.n_lines, 1);
     g_autofree char *first = error->message;
-    error->message = g_strconcat(first, sim_series_early_advice(r->all),
+    error->message = g_strconcat(first, sim_series_early_advice(r->all, r->conflict.series != NULL),
                                  sim_series_kind_advice(r->all, n), NULL);
 }
 

@@ -68,6 +68,10 @@ static sim_skip store_session_times(session_reader *r, double start_s, double du
 {
     if (duration_s < 0 || duration_s > longest_session_s || start_s < 0)
         return SIM_SKIP_IMPOSSIBLE;
+    /* A flow of one packet has no duration, but its bytes are real. Those of other sessions without
+     * a duration are often false, so the user decides. */
+    if (duration_s < 1e-3 && !r->is_open && r->source->request->outliers == SIM_OUTLIERS_KEEP)
+        duration_s = 1;
     r->session.start_s = (uint32_t)start_s;
     sim_session_set_duration(&r->session, duration_s);
     return duration_s >= 1e-3 ? SIM_SKIP_NOT : r->is_open ? SIM_SKIP_NO_UPDATE

@@ -425,6 +425,8 @@ Test(fit, sessions_are_not_lost_silently)
     gives(damaged->str, plain, 40, "If they are the largest sessions");
     g_string_append_printf(text, "brief,%d,0,0,48e9\n", FIT_MIDNIGHT);
     gives(text->str, plain, 40, "have 10 % of all bytes");
+    gives("start,duration_s,bytes\n1772496000,3600,45e7\n1772499590,0,45e7\n",
+          (sim_fit_request){.outliers = SIM_OUTLIERS_KEEP}, 2, "few sessions");
 }
 
 /* These sessions form 800 million pairs, of which a hash of 27 bits would confuse six. */
@@ -492,6 +494,17 @@ Test(fit, columns_of_different_quantities_are_not_made_sites_silently)
     gives(table, (sim_fit_request){COLUMNS(ROLE(RATE, "used_mbps"))}, 100, NULL);
     g_autofree char *places = day_of("Lyon Mb/s,Nice Mb/s,Lyon users,Nice users", 300, "", noisy);
     gives(places, plain, 300, NULL);
+}
+
+Test(fit, a_rounded_rate_takes_the_digits_of_its_plain_copy)
+{
+    g_autoptr(GString) text = g_string_new("time,Speed,Speed (raw)\n");
+    for (int hour = 0; hour < 48; hour++) {
+        const double mbps = hour == 20 ? 10.45 : 5 + hour % 5;
+        g_string_append_printf(text, "%d,%.0f Mbit/s,%.0f\n", FIT_MIDNIGHT + 3600 * hour, mbps,
+                               mbps * 125000);
+    }
+    gives(text->str, plain, 10.45, "apart");
 }
 
 Test(fit, one_error_names_all_options_that_may_be_needed)
@@ -575,7 +588,8 @@ Test(fit, a_date_takes_the_time_of_day_of_another_column)
     begins_at("d,n,Mbit/s\n2026-03-03,7,9\n2026-03-04,7,1\n",
               (sim_fit_request){COLUMNS(ROLE(TIME, "n")), .units[SIM_DIMENSION_TIME] = {3600, "h"}},
               FIT_MIDNIGHT + 7 * 3600);
-    gives("dia,time,Mbit/s\n20260303,7:00,9\n20260303,8:00,2\n20260304,7:00,1\n", plain, 9, "apart");
+    gives("dia,time,Mbit/s\n20260303,7:00,9\n20260303,8:00,2\n20260304,7:00,1\n", plain, 9,
+          "apart");
     begins_at("time,Mbit/s\n1900-01-01 20:00,9\n1900-01-01 21:00,1\n", plain, 20 * 3600);
 }
 
