@@ -15,9 +15,11 @@ void analysis_read_pauses(analysis_results *r, int64_t run_id, analysis_node_sto
         " FROM node_service s JOIN run USING (run_id) JOIN failure f USING (run_id, node_id)"
         " JOIN node a USING (run_id, node_id) WHERE run_id = ?1 AND mn_id = ?2"
         " AND f.kind IN ('hang', 'isolate')"
-        " UNION ALL SELECT began_ns / 1e9, ended_ns / 1e9, NULL, NULL FROM node_path"
-        " JOIN node USING (run_id, node_id) WHERE run_id = ?1 AND mn_id = ?2 AND name = (SELECT"
-        "  'ar' || value FROM run_param WHERE run_id = ?1 AND key = 'access.home-cell')"
+        " UNION ALL SELECT began_ns / 1e9, ended_ns / 1e9, NULL, NULL FROM run_param"
+        /* CROSS JOIN keeps SQLite from reading any path unless there is a home cell. */
+        " CROSS JOIN node_path USING (run_id) CROSS JOIN node USING (run_id, node_id)"
+        " WHERE run_id = ?1 AND key = 'access.home-cell' AND value <> '-1' AND mn_id = ?2"
+        " AND name = 'ar' || value"
         " ORDER BY 1");
     while (analysis_row(r, s)) {
         analysis_pause pause = {sqlite3_column_double(s, 0), sqlite3_column_double(s, 1),

@@ -12,7 +12,7 @@ typedef enum mark {
     MARK_AGENT_DOWN = 2,        /* some agent has crashed, hangs or is isolated */
     MARK_AGENT_DRAINS = 3,      /* some agent has begun a graceful shutdown */
     MARK_AGENT_BACK = 4,
-    MARK_EXPIRED = 5,           /* its binding has expired */
+    MARK_EXPIRED = 5,           /* its binding has expired, or may do so after a rejection */
     MARK_OUTAGE = 6,            /* an outage has begun, in one direction */
     MARK_RECOVERED = 7,         /* that outage has ended */
     MARK_RELEASED = 8,          /* an agent has handed it over, but it may not know yet */
@@ -39,8 +39,8 @@ typedef enum mark {
     "SELECT mn_id, began_ns, 1, node_id" SERVICES \
     " UNION ALL SELECT mn_id, ended_ns, 0, NULL" SERVICES
 #define FROM_EVENTS \
-    "SELECT mn_id, t_ns, iif(kind = 'mn-expired', 5, 1), to_node_id FROM event WHERE " OF_MINE \
-    "  AND kind IN ('registered', 'move', 'rehomed', 'mn-expired')" \
+    "SELECT mn_id, t_ns, iif(kind IN ('mn-expired', 'refused'), 5, 1), to_node_id FROM event" \
+    "  WHERE " OF_MINE " AND kind IN ('registered', 'move', 'rehomed', 'mn-expired', 'refused')" \
     " UNION ALL SELECT mn_id, t_ns, 8, from_node_id FROM event WHERE " OF_MINE \
     "  AND kind = 'switch-answered'" \
     " UNION ALL SELECT mn_id, began_ns, 6, NULL FROM outage WHERE " OF_MINE \

@@ -50,14 +50,14 @@ function rate(bps) {
 /* ---- a node ------------------------------------------------------------------------------------- */
 
 /* The same with no decision behind it: what had happened to the node or its last agent since it came to that. */
-function withoutDecision(run, node, was, since, k) {
-    const e = run.events, s = run.stays, id = run.nodes.id[node];
+function withoutDecision(run, node, was, before, k) {
+    const e = run.events, s = run.stays, id = run.nodes.id[node], since = s.from[before];
     let ofAgent = null, ofNode = null, change = null;
     for (let i = countUpTo(e.t, since - 1); i < e.t.length && e.t[i] <= s.to[k]; i++) {
         const said = run.troubles[e.kind[i]];
         if (said && e.t[i] <= s.from[k] && e.node[i] === id)
             ofNode = said;
-        else if (said && e.t[i] <= s.from[k] && e.node[i] === null && e.from[i] === was.id)
+        else if (said && e.t[i] <= s.to[before] && e.node[i] === null && e.from[i] === was.id)
             ofAgent = said;
         else if (e.t[i] >= s.from[k] && e.node[i] === id && ['move', 'rehomed'].includes(e.kind[i]))
             change ??= e.kind[i];
@@ -85,7 +85,7 @@ function reason(run, node, k) {
     if (first)
         return 'it registered here first';
     const was = run.agents[s.agent[before]];
-    return was === agent ? 'it registered here again' : withoutDecision(run, node, was, since, k);
+    return was === agent ? 'it registered here again' : withoutDecision(run, node, was, before, k);
 }
 
 function lossesOf(run, node) {

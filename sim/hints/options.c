@@ -35,6 +35,7 @@ static const struct {
      "edit NAME.gp beside the figure, and run `gnuplot NAME.gp`"},
     {"--(pdf|format)", "report", "it writes an HTML page, which a browser can print as PDF"},
     {"--(mp4|gif|video|format)", "watch", "it writes an HTML page, which a browser plays"},
+    {"--replications?", "explain", "--run N selects a run of a results file by its run_id"},
     {"--list", "plot", "the help lists the figures"},
     {"--(table|tables)", "export", "--csv DIR writes one file for each table"},
     {"--(json|format)", "export",
