@@ -106,6 +106,8 @@ static bool check_samples_in_hour(const checked_hour *c)
     double absent_bps = 0, sparse_bps = 0, lowest = 1;
     ANALYSIS_EACH(sim_throughput, series, c->all->counted) {
         const double covered = covered_share(series, c->all, c->hour.period);
+        if (series->is_irregular)
+            continue;
         if (isnan(series->mean_bps)) {
             g_ptr_array_add(absent, series);
             absent_bps += series->level_bps;
@@ -245,8 +247,11 @@ void sim_hour_check(const sim_throughputs *all, sim_series_hour hour, const sim_
     const checked_hour c = {all, hour, choice, clock, texts};
     check_spikes(&c, outliers);
     const bool is_covered = check_samples_in_hour(&c);
-    /* Single sessions come and go, so their gaps mean nothing. */
-    if (choice->kind != SIM_HOUR_ONE && hour.period.length_s == SIM_HOUR_S &&
+    /* Single sessions and events come and go, so their gaps mean nothing. */
+    bool are_events = true;
+    ANALYSIS_EACH(const sim_throughput, series, all->counted)
+        are_events &= series->is_irregular;
+    if (choice->kind != SIM_HOUR_ONE && hour.period.length_s == SIM_HOUR_S && !are_events &&
         all->kind != SIM_SERIES_SESSIONS && longest_series_step(all) <= 1.1 * SIM_HOUR_S)
         check_gaps_near_hour(&c, is_covered);
     check_repeated_times(&c);

@@ -76,7 +76,9 @@ char *sim_name_columns_propose(const sim_source *source, const sim_conflict *con
     guint groups[SIM_MOST_CONFLICT_LINES] = {0}, left = 0;
     ANALYSIS_EACH_IN(const sim_column, column, source->columns->all)
         left += column->holds_series;
-    for (name_kind kind = NAME_TEXT; kind < NAME_NONE && rows->len > 0; kind++)
+    /* Without a date, the rows that a text leaves together are probably from different days. */
+    for (name_kind kind = NAME_TEXT; kind < NAME_NONE && rows->len > 0 &&
+                                     !(source->notation.lacks_date && options->len > 0); kind++)
         for (guint i = 0; i < source->columns->all->len && left > 1; i++) {
             const sim_column *column = sim_column_at(source->columns, (int)i);
             if (kind_of_name(column, ((char **)rows->pdata[0])[i]) != kind ||

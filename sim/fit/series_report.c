@@ -24,8 +24,8 @@ static const struct {
         "not, add", "ignore"},
     [SIM_DOUBT_VOLUME_BESIDE_RATES] = {
         "left out, since the other series are rates and this is a volume",
-        "To count it instead of them, add --column rate=TITLE. If it is further traffic, add",
-        "traffic"},
+        "To count it instead of them, add --column rate=TITLE. If each row is a session, name its "
+        "start, duration and bytes with --column. If it is further traffic, add", "traffic"},
     [SIM_DOUBT_TITLE_OF_NO_TRAFFIC] = {
         "left out, since other titles speak of traffic and this one does not",
         "If it is traffic, add", "traffic"},

@@ -466,7 +466,9 @@ Test(fit, events_of_many_users_are_added_in_their_hour)
                                i < 20 ? 0 : i, 1 + i % 3);
     g_string_append_printf(text, "%d,h0,150,5G\n%d,h0,150,5G\n%d,rare,150,5G\n",
                            FIT_MIDNIGHT - 9000, FIT_MIDNIGHT - 9000, FIT_MIDNIGHT - 8000);
-    gives(text->str, plain, 1, "irregular");
+    g_autoptr(sim_fit_result) fit = fits(text->str, plain, 1, "irregular");
+    g_autofree char *warnings = fit_warnings(fit);
+    cr_assert_null(strstr(warnings, "gap"), "%s", warnings);
 }
 
 Test(fit, seconds_without_events_are_idle)
@@ -516,6 +518,8 @@ Test(fit, one_error_names_all_options_that_may_be_needed)
                                           "--unit B", "--series gateways"};
     for (size_t i = 0; i < G_N_ELEMENTS(options); i++)
         is_refused(text->str, plain, options[i]);
+    is_refused("time,Mbit/s,cell,load\n7:00,1,a,3\n7:00,2,b,4\n7:00,3,a,5\n", plain,
+               "add --column name=cell. ");
 }
 
 Test(fit, a_column_of_session_totals_is_found_by_its_values)
