@@ -34,7 +34,7 @@ typedef struct sampled_flow {
 
 struct model_fluid {
     model_fluid_outlets *outlets;
-    GArray *failures;           /* int64_t: when agents fail and return, in order */
+    GArray *failures;           /* int64_t: when agents join, fail and return, in order */
     guint next;                 /* index of the next element of `failures` */
     int64_t longest_ns;         /* of any step */
     int64_t longest_measured_ns;        /* of a step after the warm-up */
@@ -78,6 +78,9 @@ model_fluid *model_fluid_new(const model_settings *s, uint32_t n_flows)
         g_array_append_val(fluid->failures, s->failures[i].at_ns);
         g_array_append_val(fluid->failures, s->failures[i].until_ns);
     }
+    for (uint32_t i = 0; i < s->n_agents; i++)
+        if (s->agents[i].own.join_ns > 0)
+            g_array_append_val(fluid->failures, s->agents[i].own.join_ns);
     g_array_sort(fluid->failures, compare_times);
     return fluid;
 }
@@ -151,7 +154,7 @@ static int64_t source_clock_ns(const model_fluid_flow *f, int64_t run_ns)
 /* Steps are short near these times, because the fate of packets may change there. */
 typedef struct changes {
     int64_t begins_ns;              /* of the flow, or of its node */
-    int64_t failed_ns;              /* the last failure or return of an agent */
+    int64_t failed_ns;              /* when an agent last joined, failed or returned */
     int64_t next_ns;                /* the next change of any kind */
 } changes;
 
