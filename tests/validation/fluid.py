@@ -6,7 +6,8 @@ Usage: fluid.py PROGRAM DIRECTORY
 A result is outside if the whole 95 % confidence interval of its difference, over paired
 replications, exceeds the tolerance. Exits with 1 if more than one scenario in ten has such a
 result, or if the modes rank two policies significantly in opposite order; every second scenario is
-also run with another policy for this. Scenarios and results stay in DIRECTORY.
+also run with another policy for this. Also counts the scenarios of which a fluid run says that its
+results are unreliable. Scenarios and results stay in DIRECTORY.
 
 Environment: SEED draws other scenarios, DRAWS sets their number, and RATES multiplies their rates
 and buffers.
@@ -109,9 +110,19 @@ def policies_of(file: pathlib.Path) -> tuple[str, str]:
     return policy, 'fair' if policy == 'static-dhaad' else 'static-dhaad'
 
 
+def results_of(file: pathlib.Path, step: str, policy: str) -> pathlib.Path:
+    return file.with_suffix(f'.{policy}.{"packets" if step == "0 s" else "fluid"}.db')
+
+
+def has_warned(results: pathlib.Path) -> bool:
+    with contextlib.closing(sqlite3.connect(results)) as db:
+        notes = db.execute("SELECT 1 FROM note WHERE text GLOB 'the results are unreliable: *'")
+        return notes.fetchone() is not None
+
+
 def run(program: str, file: pathlib.Path, step: str, policy: str,
         replications: int = REPLICATIONS) -> Values:
-    out = file.with_suffix(f'.{policy}.{"packets" if step == "0 s" else "fluid"}.db')
+    out = results_of(file, step, policy)
     out.unlink(missing_ok=True)
     sections = re.findall(r'^\[(traffic.*)\]', file.read_text(), re.M)
     call([program, 'run', str(file), '-p', policy, '-r', str(replications), '-o', str(out)]
@@ -176,13 +187,16 @@ def main() -> int:
     seed, draws = os.environ.get('SEED', '1'), int(os.environ.get('DRAWS', '40'))
     counts: collections.Counter[tuple[str, str]] = collections.Counter()
     rankings: collections.Counter[str] = collections.Counter()
+    warnings: collections.Counter[bool] = collections.Counter()     # by being outside
     n_outside = 0
     for draw in range(draws):
         file = folder.resolve() / f'fluid-{draw}.ini'
         file.write_text(draw_scenario(f'{seed}/{draw}'))
         policy, other = policies_of(file)
         own = [run(program, file, step, policy) for step in STEPS]
-        n_outside += judge(file, own[0], own[1], counts)
+        is_outside = judge(file, own[0], own[1], counts)
+        n_outside += is_outside
+        warnings[is_outside] += has_warned(results_of(file, STEPS[1], policy))
         if draw % 2 == 0:
             judge_rankings(file, own, [run(program, file, step, other) for step in STEPS], rankings)
     print(f'{"metric":30}{"scenarios":>10}{"outside":>10}{"doubtful":>10}')
@@ -190,6 +204,8 @@ def main() -> int:
         print(f'{name:30}' + ''.join(f'{counts[name, word]:10}'
                                      for word in ('measured', 'outside', 'doubtful')))
     print(f'fluid mode: {n_outside} of {draws} scenarios are outside')
+    print(f'warnings: {warnings[True]} of those, and {warnings[False]} of the other '
+          f'{draws - n_outside}')
     print('rankings: ' + ', '.join(f'{rankings[w]} {w}' for w in ('kept', 'tied', 'reversed')))
     return int(n_outside * 10 > draws or rankings['reversed'] > 0)
 
