@@ -158,6 +158,17 @@ static bool sample_distorts_balance(const model_settings *s)
     return s->n_agents > 1 && deviation_of_sample(s) > MOST_DEVIATION && !model_policy_evens_out(s);
 }
 
+/* Near their session limits, agents can balance only by exchanging heavy sessions for light ones.
+ * The bundles of a sample differ less than sessions do. */
+static bool sample_hinders_reassignment(const model_settings *s)
+{
+    static const double NEARLY_FULL = 0.8;
+    double bindings = 0;
+    for (const model_agent_settings *a = s->agents; a < s->agents + s->n_agents; a++)
+        bindings += a->own.max_bindings > 0 ? (double)a->own.max_bindings : INFINITY;
+    return s->policy_class->policy->look && model_nodes_present(s->config) > NEARLY_FULL * bindings;
+}
+
 #define CHECK_FLUID "`compare --check-fluid` tests the results"
 
 /* How full queues treat the packets of flows. */
@@ -223,6 +234,10 @@ static void note_sample_weaknesses(const model_weaknesses *counts, const model_p
         line(user, MODEL_SMALL_SAMPLE " overstates the peak load by several percent, because the "
                    "policy does not even out its random placement. Lower mobile-nodes.scale until "
                    "each agent has 625 simulated sessions");
+    if (sample_hinders_reassignment(places->run->settings))
+        line(user, MODEL_SMALL_SAMPLE " may overstate the peak load, because the policy reassigns "
+                   "sessions between agents that are near their session limits. Lower "
+                   "mobile-nodes.scale");
 }
 
 static void note_steady_start_weaknesses(const model_weaknesses *counts, const model_places *places,

@@ -148,6 +148,21 @@ bool model_has_agent_change_in_warm_up(const model_settings *s)
     return any;
 }
 
+/* Do nodes wait from the start for an agent that joins later? */
+bool model_has_join_at_session_limit(const model_settings *s)
+{
+    const int64_t start_ns = model_settings_start_ns(s);
+    double bindings = 0;
+    bool joins = false;
+    for (const model_agent_settings *a = s->agents; a < s->agents + s->n_agents; a++) {
+        if (model_agent_in_service(a, start_ns))
+            bindings += a->own.max_bindings > 0 ? (double)a->own.max_bindings : INFINITY;
+        else
+            joins |= model_agent_in_service(a, s->scenario->duration_ns - 1);
+    }
+    return joins && bindings < model_nodes_present(s->config);
+}
+
 /* With the default lag of 7 s, a warm-up of 30 s was enough in the tests. */
 bool model_has_slow_reports(const model_settings *s)
 {

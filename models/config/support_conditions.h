@@ -14,6 +14,7 @@ bool model_has_heavy_signalling(const model_settings *s);
 bool model_has_unprotected_start(const model_settings *s);
 bool model_has_unprotected_failure(const model_settings *s);
 bool model_has_agent_change_in_warm_up(const model_settings *s);
+bool model_has_join_at_session_limit(const model_settings *s);
 bool model_has_slow_reports(const model_settings *s);
 
 /* Nodes. */

@@ -153,6 +153,8 @@ Test(models_support, a_steady_start_needs_a_quiet_warm_up)
         WARM "[mobile-nodes]\ncrowd = 5\ncrowd-start = 20 s\n",
         WARM "[failure f]\nagent = ha1\nat = 10 s\n",
         WARM "[failure f]\nagent = ha1\nat = 26 s\nuntil = 29 s\n"};
+    expect_support(WARM "[home-agents]\nmax-bindings = 5\n[home-agent ha1]\njoin = 30 s\n",
+                   MODEL_STEADY_START, MODEL_UNSUPPORTED, "at their session limits");
     for (size_t i = 0; i < G_N_ELEMENTS(quiet); i++)
         expect_support(quiet[i], MODEL_STEADY_START, MODEL_SUPPORTED, NULL);
     for (size_t i = 0; i < G_N_ELEMENTS(changing); i++)

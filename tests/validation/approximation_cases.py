@@ -120,6 +120,9 @@ class Cases:
             "hang": self.fail("hang"),
             "drain": f"{self.fail('leave')}; policy.drain-time=10 s",
             "join": f"home-agent ha1.join={at(5)}",
+            "join under fair": f"policy=fair; home-agent ha0.join={at(15)}; traffic.load=70 %",
+            "short surge": f"traffic.load=70 %; traffic.schedule={at(20)} 100 %, {at(21)} 190 %, "
+                           f"{at(24)} 190 %, {at(25)} 100 %",
             "fair": f"policy=fair; {SKEW}",
             "fair with sites": f"policy=fair; {FIXED}",
             "assign:nearest": f"policy=assign:nearest; {FIXED}; traffic.load=60 %",
@@ -258,6 +261,8 @@ class Cases:
             "early crash": f"{PRIORITY}; traffic.load=60 %; "
                            + keys("failure f", "agent=ha1", "at=10 s"),
             "agent that is down": "home-agent ha1.down=on; traffic.load=60 %",
+            "join at the session limit": f"{PRIORITY}; {ha}.max-bindings={self.nodes // 4}; "
+                                         f"home-agent ha1.join={at(10)}; traffic.load=60 %",
             "early join": "home-agent ha0.join=10 s",
             "isolation": f"{PRIORITY}; {self.fail('isolate')}; traffic.load=60 %",
             "silent hang": f"{PRIORITY}; {self.fail('hang')}; failure f.hang-control=off; "
