@@ -171,16 +171,27 @@ static double unit_of_column(const sim_column *column)
     return unit > 0 ? unit : g_regex_match_simple(defined, column->title, G_REGEX_CASELESS, 0);
 }
 
-static bool names_column(const header_search *search, const sim_named_column *named,
-                         const sim_column *column, guint i, bool by_number)
+static bool names_a_title(const sim_named_column *named, const sim_columns *columns)
 {
+    ANALYSIS_EACH_IN(const sim_column, column, columns->all)
+        if (sim_named_column_matches(named, column->title))
+            return true;
+    return false;
+}
+
+static bool names_column(const header_search *search, const sim_named_column *named,
+                         const sim_columns *columns, guint i, bool by_number)
+{
+    const sim_column *column = sim_column_at(columns, (int)i);
     guint64 number;
     const bool is_number = g_ascii_string_to_unsigned(named->title, 10, 1, G_MAXINT, &number, NULL);
     if (by_number && is_number)
         return number == i + 1;
-    /* Only series have numbers as titles. Among several files, the number may be for another. */
+    /* Only series have numbers as titles, and a title takes precedence over a column's number.
+     * Among several files, the number may be meant for another file. */
     const bool are_all_numbered = search->counts_columns && search->is_only_file;
-    if (is_number && (named->role < SIM_ROLE_RATE || are_all_numbered))
+    if (is_number &&
+        (named->role < SIM_ROLE_RATE || (are_all_numbered && !names_a_title(named, columns))))
         return search->is_only_file && number == i + 1;
     /* A pattern for series does not take the time away. */
     return sim_named_column_matches(named, column->title) &&
@@ -195,7 +206,7 @@ static void apply_named_columns(sim_columns *columns, const header_search *searc
     for (guint i = 0; i < columns->all->len; i++) {
         sim_column *column = sim_column_at(columns, (int)i);
         ANALYSIS_EACH_IN(const sim_named_column, name, search->named)
-            if (names_column(search, name, column, i, by_number)) {
+            if (names_column(search, name, columns, i, by_number)) {
                 /* A known direction is kept, since its gigawords belong to it. */
                 if (name->role != SIM_ROLE_BYTES || !sim_role_counts_bytes(column->role))
                     column->role = name->role;
@@ -435,8 +446,7 @@ static sim_columns *try_separators(const header_search *search, GError **error)
             if (columns) {
                 for (guint i = 0; i < columns->all->len; i++)
                     ANALYSIS_EACH_IN(sim_named_column, name, search->named)
-                        name->found |= names_column(search, name, sim_column_at(columns, (int)i),
-                                                    i, by_number);
+                        name->found |= names_column(search, name, columns, i, by_number);
                 return columns;
             }
             if (!first_error && *separator == ',')

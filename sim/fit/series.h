@@ -76,6 +76,7 @@ typedef struct sim_throughput {
 
     /* How its cells are read (series_rows.c). */
     bool has_values;            /* A cell had a value that shows `dimension` and `origin`. */
+    bool has_text;              /* A cell did not begin with a number. */
     bool is_skipped;            /* Its values are not even read. */
     bool may_be_other_quantity; /* Its title says so, although it has a unit of traffic. */
     double plain_size;          /* the unit of a number without one; 0 if unknown */

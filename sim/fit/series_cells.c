@@ -169,11 +169,22 @@ static sim_cell_state convert_cell_value(sim_throughput *series, cell_unit unit,
     return fabs(*value) < most ? SIM_CELL_VALUE : SIM_CELL_BAD;
 }
 
+/* The name of a radio technology, such as 5G, is text. So is any cell like it in a column that has
+ * other text. Under a title with a unit of traffic, it is a number with a prefix. */
+static bool is_name_with_digits(const sim_throughput *series, const char *cell, const char *suffix)
+{
+    if (!*suffix || strpbrk(suffix, "bB") || series->has_values)
+        return false;
+    const bool is_technology = *cell >= '2' && *cell <= '5' && strcmp(cell + 1, "G") == 0;
+    return series->plain_origin != SIM_UNIT_FROM_FILE && (is_technology || series->has_text);
+}
+
 sim_cell_state sim_series_read_cell(sim_throughput *series, sim_notation *notation,
                                     const char *cell, const char *row_unit, double *value)
 {
     const char *in_cell;
     const sim_cell_state state = sim_cell_number(notation, cell, value, &in_cell);
+    series->has_text |= state == SIM_CELL_BAD;
     /* Zero needs no unit, and does not show that of its series. */
     if (state != SIM_CELL_VALUE || (*value == 0 && !*in_cell))
         return state;
@@ -183,9 +194,7 @@ sim_cell_state sim_series_read_cell(sim_throughput *series, sim_notation *notati
         note_cell_unit(series, text);
         return convert_cell_value(series, own, value);
     }
-    /* A name such as 5G is text, and so is any cell like it in a column of text. */
-    const bool is_text = series->unreadable > 0 || strcmp(cell + 1, "G") == 0;
-    if (*in_cell && !series->has_values && is_text && !strpbrk(in_cell, "bB"))
+    if (is_name_with_digits(series, cell, in_cell))
         return SIM_CELL_BAD;
     if (sim_cell_is_empty(text) || resembles_traffic_unit(text))
         return *in_cell ? SIM_CELL_ODD_UNIT

@@ -375,6 +375,13 @@ Test(fit, a_damaged_first_cell_does_not_turn_a_series_into_names)
     gives("time,Mbit/s,radio\n1772496000,2,LTE\n1772496060,2,5G\n", plain, 2, "less than an hour");
 }
 
+Test(fit, rates_with_only_a_prefix_are_not_taken_for_text)
+{
+    is_refused("time,Nice (Mbit/s),Lyon\n1772496000,2,5G\n1772496060,2,12G\n", plain, "`12G`");
+    is_refused("time,Nice (Mbit/s),Lyon\n1772496000,2,8G\n", plain, "`8G`");
+    is_refused("time,Nice (Mbit/s),Lyon (bit/s)\n1772496000,2,5G\n", plain, "`5G`");
+}
+
 /* ---- sessions ------------------------------------------------------------------------------- */
 
 /* Each hour of a day has 40 sessions of 1 Mbit/s. */
@@ -639,6 +646,15 @@ Test(fit, columns_have_numbers_beside_known_titles)
 {
     gives("inicio,duration_s,octetos\n1772496000,3600,450 MB\n",
           (sim_fit_request){COLUMNS(ROLE(START, "1"), ROLE(BYTES, "3"))}, 1, "few sessions");
+}
+
+Test(fit, a_title_takes_precedence_over_the_number_of_a_column)
+{
+    static const char text[] = "zeit,3,2,10\n1772496000,1,20,300\n1772496060,1,20,300\n";
+    gives(text, (sim_fit_request){COLUMNS(ROLE(TIME, "1"), ROLE(RATE, "2")),
+                                  STATED_RATE(1e6, "Mbit/s")}, 20, "less than an hour");
+    gives(text, (sim_fit_request){COLUMNS(ROLE(TIME, "1"), ROLE(RATE, "10")),
+                                  STATED_RATE(1e6, "Mbit/s")}, 300, "less than an hour");
 }
 
 Test(fit, durations_with_days)
