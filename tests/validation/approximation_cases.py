@@ -284,6 +284,7 @@ class Cases:
                 "fair:tuned")},
             "program": "policy=./least.py",
             "near": f"policy=near; {FIXED}; policy.far=70 %",
+            "spill-over of fair": f"policy=fair; {FIXED}; policy.far=70 %",
             "projected load": "policy.project-load=on",
             "fair without projection": "policy=fair; " + keys(
                 "policy", "slack=0 %", "project-load=off", "redirect-new=off"),
