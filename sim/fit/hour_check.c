@@ -133,6 +133,29 @@ static bool check_samples_in_hour(const checked_hour *c)
     return !is_sparse;
 }
 
+/* A missing rate is unknown, but a missing volume may also mean that nothing was sent, as in a list
+ * of flows. One sample may be missing only because the times do not fit the hour exactly. */
+static void check_missing_volumes(const checked_hour *c)
+{
+    g_autoptr(GPtrArray) filled = g_ptr_array_new();
+    double filled_bps = 0;
+    ANALYSIS_EACH(sim_throughput, series, c->all->counted) {
+        const double missing = 1 - covered_share(series, c->all, c->hour.period);
+        if (series->dimension != SIM_DIMENSION_VOLUME || series->is_counter ||
+            isnan(series->mean_bps) || missing * c->hour.period.length_s < 1.5 * series->step_s ||
+            is_replaced_within(series, c->hour.period))
+            continue;
+        g_ptr_array_add(filled, series);
+        filled_bps += missing * series->mean_bps;
+    }
+    if (filled_bps > 2 * noticeable * c->hour.bps)
+        sim_fit_warn(c->texts, "volumes of %s are missing in the busy hour, and the mean of the "
+                     "others stands for them. If nothing was sent at those times, the hour has "
+                     "only %s: write 0 there. If each row is a session, name its start, duration "
+                     "and bytes with --column", sim_series_names(c->all, filled),
+                     sim_fit_rate_text(c->hour.bps - filled_bps));
+}
+
 /* Returns the time without samples that includes the middle of a period, up to a week each way. */
 static sim_period gap_around(const sim_throughputs *all, const sim_throughput *series,
                              sim_period period)
@@ -247,6 +270,8 @@ void sim_hour_check(const sim_throughputs *all, sim_series_hour hour, const sim_
     const checked_hour c = {all, hour, choice, clock, texts};
     check_spikes(&c, outliers);
     const bool is_covered = check_samples_in_hour(&c);
+    if (is_covered)
+        check_missing_volumes(&c);
     /* Single sessions and events come and go, so their gaps mean nothing. */
     bool are_events = true;
     ANALYSIS_EACH(const sim_throughput, series, all->counted)

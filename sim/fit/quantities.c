@@ -41,6 +41,44 @@ static void doubt_columns_beside_plain(const sim_throughputs *all)
             sim_series_doubt(series, SIM_DOUBT_BESIDE_PLAIN);
 }
 
+/* A file of places repeats their names for the packets, as in "Madrid packets". */
+static bool has_unrelated_packets(const sim_throughputs *all, const sim_throughput *series)
+{
+    g_autofree char *words = words_of_column(series);
+    bool has_packets = false;
+    ANALYSIS_EACH(const sim_throughput, other, all->all) {
+        if (other->file != series->file || !other->is_skipped ||
+            !sim_title_has(other->column, SIM_TITLE_PACKETS))
+            continue;
+        g_autofree char *other_words = sim_title_plain_words(g_strdup(other->column));
+        if (strstr(other_words, words))
+            return false;
+        has_packets = true;
+    }
+    return has_packets;
+}
+
+/* Beside packets, a column without any sign of traffic may be a field of their headers. Only the
+ * first series of each column is examined, since a column may have very many. */
+static void doubt_columns_beside_packets(const sim_throughputs *all)
+{
+    enum { MOST_COLUMNS = 32 };
+    g_autoptr(GHashTable) examined = g_hash_table_new(NULL, NULL);
+    g_autoptr(GHashTable) suspect = g_hash_table_new(NULL, NULL);
+    ANALYSIS_EACH(sim_throughput, series, all->counted) {
+        gpointer column = (gpointer)series->column;
+        if (series->origin != SIM_UNIT_FROM_USER || series->directions || series->is_selected ||
+            sim_series_is_chosen(series) ||
+            (!series->has_labels && all->kind != SIM_SERIES_BY_TITLE))
+            continue;
+        if (g_hash_table_size(examined) < MOST_COLUMNS && g_hash_table_add(examined, column) &&
+            !sim_title_suggests_traffic(column) && has_unrelated_packets(all, series))
+            g_hash_table_add(suspect, column);
+        if (g_hash_table_contains(suspect, column))
+            sim_series_doubt(series, SIM_DOUBT_BESIDE_PACKETS);
+    }
+}
+
 /* Has neither the user nor an earlier warning said what this column is? */
 static bool is_open_column(const sim_throughputs *all, const sim_throughput *series)
 {
@@ -116,6 +154,7 @@ static void doubt_alike_columns(const sim_throughputs *all, const sim_probes *pr
 void sim_quantities_check(const sim_throughputs *all, const sim_probes *probes)
 {
     doubt_columns_beside_plain(all);
+    doubt_columns_beside_packets(all);
     doubt_columns_of_quantities(all);
     doubt_alike_columns(all, probes);
 }

@@ -82,10 +82,26 @@ void sim_series_choose_unit(sim_throughput *series, const char *column_title,
         skip_series(series, "ignored: --column");
 }
 
+/* In a log of packets, a title in the singular such as "packet size" is that of bytes. It is
+ * believed only if the user has selected the column as a volume, and nothing suggests a number. */
+static bool has_packet_sizes(const sim_throughput *series, sim_dimension dimension)
+{
+    static const sim_title_part of_numbers[] = {
+        SIM_TITLE_MANY_PACKETS, SIM_TITLE_COUNT, SIM_TITLE_TOTAL, SIM_TITLE_DIRECTION,
+        SIM_TITLE_SPEED, SIM_TITLE_PER_SECOND, SIM_TITLE_OTHER_QUANTITY};
+    for (size_t i = 0; i < G_N_ELEMENTS(of_numbers); i++)
+        if (sim_title_has(series->column, of_numbers[i]))
+            return false;
+    return series->is_selected && dimension == SIM_DIMENSION_VOLUME &&
+           sim_title_has(series->column, SIM_TITLE_PACKETS);
+}
+
 /* Titles are consulted at the first value, since a unit in the cell outweighs their words. */
 static void consult_series_title(sim_throughput *series, sim_unit_origin origin,
                                  sim_dimension dimension)
 {
+    if (has_packet_sizes(series, dimension))
+        return;
     g_autofree char *name = sim_title_without(g_strdup(series->name), SIM_TITLE_LABEL_KEY);
     const bool has_unit = origin == SIM_UNIT_FROM_FILE;
     const bool is_packets = sim_title_has(name, SIM_TITLE_PACKETS);
@@ -192,6 +208,9 @@ sim_cell_state sim_series_read_cell(sim_throughput *series, sim_notation *notati
     const cell_unit own = own_unit_of_cell(notation, text);
     if (own.size > 0) {
         note_cell_unit(series, text);
+        if (own.dimension == SIM_DIMENSION_VOLUME && series->role != SIM_ROLE_VOLUME &&
+            notation->units[SIM_DIMENSION_RATE].size > 0)
+            sim_series_doubt(series, SIM_DOUBT_STATED_RATE_UNUSED);
         return convert_cell_value(series, own, value);
     }
     if (is_name_with_digits(series, cell, in_cell))

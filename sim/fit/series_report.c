@@ -50,6 +50,10 @@ static const struct {
     [SIM_DOUBT_BESIDE_PLAIN] = {
         "counted, although another column is simply called the traffic, so this one may be a part "
         "of it, or derived from it", "If it is, add", "ignore"},
+    [SIM_DOUBT_BESIDE_PACKETS] = {
+        "counted only because of --unit, in a file about packets, so it may be a port or a "
+        "protocol", "Choose the columns with bits or bytes, such as the size of each packet, with "
+        "--column rate=TITLE", NULL},
     [SIM_DOUBT_SEVERAL_QUANTITIES] = {
         "added to other columns of the same rows, although they are not just two directions",
         "Choose the columns of traffic, each with --column rate=TITLE", NULL},
@@ -79,8 +83,8 @@ static const struct {
         "read in the unit of --unit, although a part of the title looks like another unit",
         "If the title is right, omit --unit", NULL},
     [SIM_DOUBT_STATED_RATE_UNUSED] = {
-        "read as a volume, as the title says, and not as the rate in --unit",
-        "If the values are rates, correct the title. Otherwise add", "volume"},
+        "read as a volume, as the file says, and not as the rate in --unit",
+        "If the values are rates, correct the unit in the file. Otherwise add", "volume"},
     [SIM_DOUBT_UNIT_OF_SESSIONS] = {
         "read as the volume of each interval, in the unit that the sessions needed",
         "If the values are rates, add another --unit, such as bit/s. Otherwise add", "volume"},

@@ -20,6 +20,7 @@
 #define SEND_WORDS "tx|sent|send|trans|transmit(?:ted)?"
 #define UP_WORDS "ul|up(?:link|load|stream)?"
 #define DOWN_WORDS "dl|down(?:link|load|stream)?"
+#define MANY_PACKETS "packets|pkts|" WORDS("[km]?pps")
 #define TRAFFIC_WORDS "throughput|traffic|bandwidth|i?rate|bytes|bits|octets"
 
 static const char *const title_patterns[SIM_TITLE_PARTS] = {
@@ -31,7 +32,8 @@ static const char *const title_patterns[SIM_TITLE_PARTS] = {
                         WORDS("totale?|sum(?! *(\\(|by))|all|overall|gesamt|summe"),
     [SIM_TITLE_STATISTIC] = WORDS("max(imum)?(?! *(\\(|by))|minimum|(?<![0-9][ _-]|/|per )min|peak|"
                                   "p9[059]|9[059]th|percentile|capacity|limit|threshold"),
-    [SIM_TITLE_PACKETS] = "packets|pkts|" WORDS("packet(?! ?(core|gateway|data))|pkt|pck|[km]?pps"),
+    [SIM_TITLE_PACKETS] = MANY_PACKETS "|" WORDS("packet(?! ?(core|gateway|data))|pkt|pck"),
+    [SIM_TITLE_MANY_PACKETS] = MANY_PACKETS,
     [SIM_TITLE_COUNT] = WORDS("sessions|users|clients|connections|subscribers|peers|count|"
                               "(id|index)$"),
     [SIM_TITLE_STORAGE] = WORDS("mem(ory)?|ram|disk|swap|storage"),

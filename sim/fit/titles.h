@@ -12,6 +12,7 @@ typedef enum sim_title_part {
     SIM_TITLE_TOTAL,
     SIM_TITLE_STATISTIC,        /* such as a maximum or a limit */
     SIM_TITLE_PACKETS,
+    SIM_TITLE_MANY_PACKETS,     /* those of the titles above that are in the plural */
     SIM_TITLE_COUNT,            /* such as sessions */
     SIM_TITLE_STORAGE,          /* such as memory, which is measured in bytes too */
     SIM_TITLE_OTHER_QUANTITY,

@@ -156,7 +156,7 @@ Test(fit, volumes_are_divided_by_their_interval)
 Test(fit, a_stated_unit_overrides_no_title)
 {
     const sim_fit_request per_second = {STATED_RATE(8e6, "MB/s")};
-    day_gives("Traffic (MB)", "", noisy, per_second, 100 * 8 / 300.0, "as the title says");
+    day_gives("Traffic (MB)", "", noisy, per_second, 100 * 8 / 300.0, "as the file says");
     day_gives("Lyon,ping (ms)", "", noisy, per_second, 800, NULL);
     day_gives("Lyon (kbit/s)", "", noisy, per_second, 0.1, NULL);
     day_gives("net_bytes_sec,mem_free_mb", "", noisy, per_second, 800e-6, NULL);
@@ -633,6 +633,42 @@ Test(fit, words_follow_rx_and_tx_without_a_mark)
     g_autoptr(sim_fit_result) fit = fits(text, (sim_fit_request){STATED_RATE(8, "B/s")}, 0.0024,
                                          NULL);
     cr_assert_null(fit->demand->sites);
+}
+
+Test(fit, fields_of_packets_are_not_silently_taken_for_bytes)
+{
+    const sim_fit_request bytes = {STATED_VOLUME(1, "B")};
+    day_gives("packet_size,protocol", "", noisy, bytes, 200 * 8 / 300e6, "a port or a protocol");
+    day_gives("packet_size,protocol", "", noisy,
+              (sim_fit_request){STATED_VOLUME(1e6, "MB"), COLUMNS(ROLE(RATE, "packet_size"))},
+              100 * 8 / 300.0, NULL);
+    day_gives("Lyon,Lyon packets", "", noisy, (sim_fit_request){STATED_RATE(1e6, "Mbit/s")}, 100,
+              NULL);
+    static const char *const numbers[] = {"packets", "packet_count", "pkt_in", "packet rate"};
+    for (size_t i = 0; i < G_N_ELEMENTS(numbers); i++) {
+        g_autofree char *text = day_of(numbers[i], 300, "", noisy);
+        is_refused(text, (sim_fit_request){STATED_VOLUME(1, "B"), COLUMNS(ROLE(RATE, numbers[i]))},
+                   "ignored: packets");
+    }
+}
+
+static double every_twentieth_is_missing(int column, int seconds)
+{
+    return seconds / 60 % 20 == 7 ? NAN : noisy(column, seconds);
+}
+
+Test(fit, missing_volumes_may_be_idle_time)
+{
+    g_autofree char *volumes = day_of("Traffic (MB)", 60, "", every_twentieth_is_missing);
+    gives(volumes, plain, 100 * 8 / 60.0, "the hour has only 12.7");
+    g_autofree char *rates = day_of("Traffic (Mbit/s)", 60, "", every_twentieth_is_missing);
+    gives(rates, plain, 100, NULL);
+}
+
+Test(fit, a_stated_rate_does_not_silently_yield_to_volumes_in_cells)
+{
+    day_gives("Lyon", " MB", noisy, (sim_fit_request){STATED_RATE(8e6, "MB/s")}, 100 * 8 / 300.0,
+              "not as the rate in --unit");
 }
 
 Test(fit, unix_seconds_under_a_title_in_milliseconds)
