@@ -278,6 +278,7 @@ static void convert_samples_to_rates(sim_throughput *series, bool has_events)
         const double interval_s = is_volume ? interval_of_volume(series, i) : series->step_s;
         s->value *= is_volume ? 8 / interval_s : 1;
         s->interval_s = (float)interval_s;
+        series->intervals_s += interval_s;
         if (series->is_irregular && !(series->doubts >> SIM_DOUBT_COPIED_ROWS & 1)) {
             s->value *= fabs(averaged);
         } else if (averaged > 1 && s->value * averaged > series->conflict_bps) {

@@ -95,6 +95,7 @@ typedef struct sim_throughput {
     int64_t samples, rises, falls;
     int64_t resets;             /* falls to below half */
     double earliest_s, latest_s, step_s;
+    double intervals_s;         /* the sum of the times for which its samples stand */
     double lowest_bps, highest_bps, level_bps;  /* of all samples but spikes; level: their mean */
     bool is_negative, is_counter, is_irregular;
     double conflict_bps;        /* the highest sum of different values for one time */

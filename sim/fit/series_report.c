@@ -125,6 +125,13 @@ static bool concerns_time(sim_doubt doubt)
            doubt == SIM_DOUBT_UNIT_OF_SESSIONS;
 }
 
+/* Times in whole seconds hide in the usual step that the samples are slightly further apart. */
+static double seconds_per_sample(const sim_throughput *series)
+{
+    return series->step_s == 1 && !series->is_irregular && series->samples > 0
+        ? series->intervals_s / (double)series->samples : series->step_s;
+}
+
 static bool is_private_series(const sim_throughputs *all, const sim_throughput *series)
 {
     return all->kind == SIM_SERIES_SESSIONS || sim_title_has(series->title, SIM_TITLE_USER) ||
@@ -192,7 +199,7 @@ static const char *size_of_doubt(const GPtrArray *series, sim_doubt doubt, doubl
         return "";
     if (concerns_time(doubt))
         return analysis_print(" (%s, or %.4g times as much if it is per second)",
-                              sim_fit_rate_text(sum_bps), first->step_s);
+                              sim_fit_rate_text(sum_bps), seconds_per_sample(first));
     if (sum_bps < 1e-4 * bps)
         return " (under 0.01 % of the demand)";
     return analysis_print(" (%s, %s of the demand)", sim_fit_rate_text(sum_bps),
@@ -205,7 +212,8 @@ static void warn_of_doubt(const sim_throughputs *all, sim_doubt doubt, double bp
     g_autoptr(GPtrArray) series = g_ptr_array_new();
     ANALYSIS_EACH(sim_throughput, one, all->all) {
         /* Neither a counter nor a sample per second leaves the time in doubt. */
-        const bool is_settled = concerns_time(doubt) && (one->is_counter || one->step_s == 1);
+        const bool is_settled = concerns_time(doubt) &&
+                                (one->is_counter || fabs(seconds_per_sample(one) - 1) < 0.02);
         if (one->doubts >> doubt & 1 && explains_omission(doubt) == (one->left_out != NULL) &&
             !is_settled)
             g_ptr_array_add(series, one);

@@ -669,6 +669,8 @@ Test(fit, a_stated_rate_does_not_silently_yield_to_volumes_in_cells)
 {
     day_gives("Lyon", " MB", noisy, (sim_fit_request){STATED_RATE(8e6, "MB/s")}, 100 * 8 / 300.0,
               "not as the rate in --unit");
+    gives("time,Lyon\n1772496000,1 MB\n1772496001,1 MB\n1772496003,1 MB\n1772496004,1 MB\n",
+          (sim_fit_request){STATED_RATE(8e6, "MB/s")}, 6.4, "1.25 times as much");
 }
 
 Test(fit, unix_seconds_under_a_title_in_milliseconds)
