@@ -6,8 +6,30 @@
 
 #include <math.h>
 
+/* Status 134 ends a service at once only if the node gives up its home address. */
+static void mark_given_up(analysis_results *r, int64_t run_id, const analysis_node_story *story)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, story->id, NULL,
+        "SELECT t_ns / 1e9 FROM event WHERE run_id = ?1 AND mn_id = ?2 AND kind = 'refused'"
+        " AND detail = '134'");
+    while (analysis_row(r, s))
+        ANALYSIS_EACH(analysis_service, service, story->services)
+            if (service->ended && service->to_s == sqlite3_column_double(s, 0))
+                service->given_up = true;
+}
+
+bool analysis_has_given_up(const analysis_node_story *story, double second)
+{
+    const analysis_service *last = NULL;
+    ANALYSIS_EACH(const analysis_service, service, story->services)
+        if (service->from_s < second + 1)
+            last = service;
+    return last && last->given_up && last->to_s < second + 1;
+}
+
 void analysis_read_pauses(analysis_results *r, int64_t run_id, analysis_node_story *story)
 {
+    mark_given_up(r, run_id, story);
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, story->id, NULL,
         "SELECT max(f.began_ns, s.began_ns) / 1e9, min(ifnull(f.ended_ns, simulated_ns),"
         "  ifnull(s.ended_ns, simulated_ns)) / 1e9, a.name,"

@@ -173,7 +173,7 @@ function placeNodes(i, nodes, rates, l, place) {
     divide(nodes, upTo, 0, nodes.length, i % l.columns * l.box + 10, floor - high, l.wide, high, place);
 }
 
-function drawAgent(data, run, i, l, t, c, view) {
+function drawAgent(data, run, i, served, l, t, c, view) {
     const agent = run.agents[i], share = run.loadAt(agent, t), sample = Math.max(0, run.sampleAt(agent, t));
     const left = i % l.columns * l.box + 2, top = Math.floor(i / l.columns) * l.height, wide = l.box - 8;
     const {colours} = view;
@@ -184,7 +184,7 @@ function drawAgent(data, run, i, l, t, c, view) {
     c.fillStyle = colours.ink;
     const text = run.absenceAt(agent, t) ?? Math.round(share * 100) + ' %';
     c.fillText(run.placed(agent.id, agent.name), left + 8, top + 9, wide - 8);
-    c.fillText(plural(agent.nodes[sample] ?? 0, 'node'), left + 8, top + 25, wide * .6);
+    c.fillText(plural(served, 'node'), left + 8, top + 25, wide * .6);
     c.textAlign = 'right';
     c.fillText(text, left + wide, top + 25, wide * .35);
     c.textAlign = 'left';
@@ -253,7 +253,7 @@ function drawShare(share, x, y, wide, high, c) {
 function drawAgents(data, run, canvas, t, view) {
     const l = layoutAgents(run, canvas.parentElement.clientWidth), [c] = prepare(canvas, l.total);
     const {rates} = run.trafficAt(t), places = new Places(run.n), groups = run.nodesByAgent(t), without = groups.pop();
-    run.agents.forEach((agent, i) => drawAgent(data, run, i, l, t, c, view));
+    run.agents.forEach((agent, i) => drawAgent(data, run, i, groups[i].length, l, t, c, view));
     if (without.length) {
         c.fillStyle = view.colours.dim;
         c.fillText('without an agent', 4, l.bottom + 8);

@@ -27,6 +27,8 @@ typedef struct history {
     model_measure *measure;
     uint16_t *agent;            /* by node: agent that forwards for the node, or NO_AGENT */
     int64_t *since_ns;          /* by node: when `agent` began to forward */
+    bool gives_up;              /* nodes give up their home address after status 134 */
+    bool *has_given_up;         /* by node: `agent` may keep a binding, but serves nothing */
     uint16_t *agent_before;     /* by node: `agent` when the interval began, or its first one */
     uint64_t *sent;             /* by flow: packets sent before the interval */
     int64_t interval_ns;        /* beginning of the interval for which loads are counted */
@@ -44,7 +46,7 @@ static int64_t node_id(const history *h, uint32_t node)
 static void write_service(const history *h, uint32_t node, int64_t ended_ns)
 {
     sim_sink *sink = h->places->run->sink;
-    if (h->agent[node] != NO_AGENT)
+    if (h->agent[node] != NO_AGENT && !h->has_given_up[node])
         sim_put(sink, node_service, &(sim_row_node_service){
             .mn_id = node_id(h, node), .node_id = h->places->agents[h->agent[node]].id,
             .began_ns = h->since_ns[node], .ended_ns = ended_ns});
@@ -72,6 +74,20 @@ static void set_agent(history *h, uint32_t node, uint16_t agent)
     h->since_ns[node] = now;
 }
 
+/* A node that gives up its home address (RFC 6275 section 11.7.1) does not tell its old agent. Its
+ * service ends, although its traffic loads that agent until the binding expires. */
+static void follow_registration(history *h, uint32_t node, const mip6_trace *trace)
+{
+    const int64_t now = sim_now(h->places->net->engine);
+    if (trace->kind == MIP6_TRACE_MN_REFUSED && trace->code == MIP6_STATUS_DAD_FAILED) {
+        write_service(h, node, now);
+        h->has_given_up[node] = true;
+    } else if (trace->kind == MIP6_TRACE_MN_REGISTERED && h->has_given_up[node]) {
+        h->has_given_up[node] = false;
+        h->since_ns[node] = now;
+    }
+}
+
 /* `measure` sees a trace before the recorders, so it already knows the node's new agent. An agent
  * with a draining binding still forwards. */
 static void history_traced(void *self, const model_traced *t)
@@ -81,6 +97,8 @@ static void history_traced(void *self, const model_traced *t)
                    t->trace->kind == MIP6_TRACE_BINDING_GONE;
     if (changes && t->home_node < h->places->n_nodes)
         set_agent(h, t->home_node, forwarder(h, t->home_node));
+    if (h->gives_up && t->node < h->places->n_nodes)
+        follow_registration(h, t->node, t->trace);
 }
 
 /* An agent that crashes no longer serves its nodes. With active-standby the next master of a group
@@ -253,6 +271,10 @@ static void *history_begin(model_measure *m)
     h->places = places;
     h->flows = m->setup.flows;
     h->measure = m;
+    mip6_mn_config config;
+    model_settings_mn_config(places->run->settings, &config);
+    h->gives_up = !config.return_after_dad;
+    h->has_given_up = g_new0(bool, places->n_nodes);
     h->agent = g_new(uint16_t, places->n_nodes);
     h->agent_before = g_new(uint16_t, places->n_nodes);
     h->since_ns = g_new0(int64_t, places->n_nodes);
@@ -269,6 +291,7 @@ static void history_free(void *self)
 {
     history *h = self;
     g_free(h->agent);
+    g_free(h->has_given_up);
     g_free(h->agent_before);
     g_free(h->since_ns);
     g_free(h->sent);

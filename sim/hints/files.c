@@ -66,6 +66,14 @@ static char *refuse_missing_results(const char *path)
     return NULL;
 }
 
+static char *refuse_folder(const char *path)
+{
+    g_autoptr(GPtrArray) files = sim_cli_files(path, "", ".db");
+    return files->len == 0 ? NULL
+        : g_strdup_printf("%s: is a directory: name a results file, such as `%s`", path,
+                          (char *)files->pdata[0]);
+}
+
 char *sim_hint_file(const sim_syntax *command, const char *path)
 {
     const bool takes_results = strstr(command->arguments, "DB") != NULL;
@@ -75,6 +83,8 @@ char *sim_hint_file(const sim_syntax *command, const char *path)
                                "`report` and `explain` read results", path);
     if (takes_results && !takes_scenario && sim_hint_is_scenario(path))
         return refuse_scenario(command, path);
+    if (takes_results && !takes_scenario && g_file_test(path, G_FILE_TEST_IS_DIR))
+        return refuse_folder(path);
     g_autofree char *shards = g_strconcat(path, ".shards", NULL);
     const bool is_missing = !g_file_test(path, G_FILE_TEST_EXISTS) &&
                             !g_file_test(shards, G_FILE_TEST_EXISTS);

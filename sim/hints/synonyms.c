@@ -95,6 +95,7 @@ const sim_synonym sim_synonyms[] = {
     {"wrr weightedroundrobin weightedrandom", "weighted"},
     {"hash iphash sourcehash consistenthash consistenthashing ecmp", "random"},
     {"leastconnections leastconn", "least-sessions"},
+    {"shortestqueue jsq leastbusy leastused", "least-load"},
     {"p2c poweroftwo poweroftwochoices", "two-choices"},
     {"draft deng", "hybrid"},
     {"udp udpclient udpbasicapp udpecho constant constantbitrate", "cbr"},

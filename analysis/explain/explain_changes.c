@@ -1,0 +1,97 @@
+/* Finds the event or decision behind each change of a node's agent.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/explain/explain_private.h"
+
+#include "analysis/base/decisions.h"
+
+/* Find the event of this service. The node learns of a registration later than the agent. */
+static void read_event(analysis_results *r, int64_t run_id, int64_t id, analysis_service *service)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, id, service->agent,
+        "SELECT e.kind FROM event e JOIN node a ON a.run_id = e.run_id"
+        " AND a.node_id = e.to_node_id WHERE e.run_id = ?1 AND e.mn_id = ?2 AND a.name = ?3"
+        " AND e.kind IN ('registered', 'move', 'rehomed')"
+        " AND e.t_ns / 1e9 BETWEEN %.9f AND %.9f ORDER BY e.t_ns LIMIT 1", service->from_s,
+        service->to_s);
+    if (analysis_row(r, s))
+        service->event = analysis_column(s, 0);
+}
+
+/* Find the event that made a node leave an agent: a failure of the agent while it served the
+ * node, or else a problem of the node. May be NULL. */
+static const char *read_trouble(analysis_results *r, int64_t run_id, int64_t id,
+                          const analysis_service *before, double until_s)
+{
+    const char *trouble = NULL;
+    /* CROSS JOIN makes SQLite find the agent first, not once for each event. */
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, id, before->agent,
+        "SELECT e.kind FROM node a CROSS JOIN event e USING (run_id)"
+        " WHERE run_id = ?1 AND a.name = ?3 AND (e.mn_id = ?2 AND (e.kind = 'mn-expired' OR"
+        "   e.kind IN ('timeout', 'refused') AND e.to_node_id = a.node_id) OR"
+        "  e.from_node_id = a.node_id AND e.t_ns / 1e9 <= %.9f AND"
+        "  e.kind IN ('agent-failed', 'agent-hung', 'agent-isolated', 'agent-left'))"
+        " AND e.t_ns / 1e9 BETWEEN %.9f AND %.9f ORDER BY e.mn_id IS NOT NULL, e.t_ns DESC LIMIT 1",
+        before->to_s + 1e-6, before->from_s, until_s);
+    if (analysis_row(r, s))
+        trouble = analysis_column(s, 0);
+    return trouble;
+}
+
+/* Find the last decision after since_s that sent the node to this agent. */
+static void read_decision(analysis_results *r, int64_t run_id, int64_t id, double since_s,
+                          analysis_service *service)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, id, service->agent,
+        "SELECT h.name, " ANALYSIS_BRANCH ", information_age_ns / 1e9, " ANALYSIS_BY_QUEUE ","
+        " own_queue / 655.35, target_queue / 655.35, own_count, target_count"
+        " FROM decision d JOIN run USING (run_id)"
+        " JOIN node h ON h.run_id = d.run_id AND h.node_id = d.ha_id"
+        " JOIN node t ON t.run_id = d.run_id AND t.node_id = d.target_id"
+        " WHERE d.run_id = ?1 AND mn_id = ?2 AND t.name = ?3 AND outcome = 'sent'"
+        " AND t_ns / 1e9 BETWEEN %.9f AND %.9f ORDER BY t_ns DESC LIMIT 1", since_s,
+        service->from_s);
+    if (analysis_row(r, s)) {
+        service->decider = analysis_column(s, 0);
+        service->branch = analysis_column(s, 1);
+        service->age_s = sqlite3_column_double(s, 2);
+        service->by_queue = sqlite3_column_int(s, 3) != 0;
+        service->own = sqlite3_column_double(s, service->by_queue ? 4 : 6);
+        service->target = sqlite3_column_double(s, service->by_queue ? 5 : 7);
+    }
+}
+
+/* A misbehaving node may advertise an address that no agent has. A decision for such an address has
+ * no target. */
+static void read_misled(analysis_results *r, int64_t run_id, int64_t id, analysis_service *service)
+{
+    static const double LEAVES_WITHIN_S = 5;
+    if (!service->ended)
+        return;
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, id, service->agent,
+        "SELECT h.name FROM decision d JOIN node h ON h.run_id = d.run_id AND h.node_id = d.ha_id"
+        " WHERE d.run_id = ?1 AND mn_id = ?2 AND h.name = ?3 AND target_id IS NULL"
+        " AND outcome = 'sent' AND t_ns / 1e9 BETWEEN %.9f AND %.9f LIMIT 1",
+        service->to_s - LEAVES_WITHIN_S, service->to_s);
+    if (analysis_row(r, s))
+        service->misled_by = analysis_column(s, 0);
+}
+
+void analysis_read_changes(analysis_results *r, int64_t run_id, int64_t id,
+                           analysis_node_story *story)
+{
+    for (guint i = 0; i < story->services->len; i++) {
+        analysis_service *service = g_ptr_array_index(story->services, i);
+        const analysis_service *before = i ? g_ptr_array_index(story->services, i - 1) : NULL;
+        read_event(r, run_id, id, service);
+        read_misled(r, run_id, id, service);
+        if (g_strcmp0(service->event, "rehomed") != 0)
+            read_decision(r, run_id, id, before ? before->from_s : 0, service);
+        if (before && !service->decider)
+            service->trouble = read_trouble(r, run_id, id, before, service->from_s);
+    }
+    guint n = story->services->len;
+    const analysis_service *last = n ? g_ptr_array_index(story->services, n - 1) : NULL;
+    if (last && last->ended)
+        story->trouble = read_trouble(r, run_id, id, last, story->end_s);
+}
