@@ -30,7 +30,7 @@ static const omission omissions[] = {
      .predicate = "leaves more packets queued at the end"},
     /* A queue without a limit loses nothing, however much it fails to deliver. */
     {"^(loss_ratio|lost_packets)$", "in_flight_packets", .all = "sent_packets", .matters = 0.05,
-     .predicate = "leaves more packets queued at the end"},
+     .censored = true, .predicate = "leaves more packets queued at the end"},
     {"^(failure_outage_(mean|median|p99)|takeover_time)", "failure_outages_unfinished",
      .all = "failure_outages", .matters = 0.01, .censored = true,
      .predicate = "leaves more outages unfinished"},

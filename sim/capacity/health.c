@@ -173,7 +173,8 @@ static bool tolerates_full_queues(const capacity_policy *p, double loss)
     return true;
 }
 
-/* A metric that meets an upper limit although its value is only a lower bound, or NULL. */
+/* A metric that meets an upper limit although its value is only a lower bound, or NULL. Loss is
+ * left to postponed_loss_of, which estimates how much more it will be. */
 static const char *censored_metric_of(const capacity_policy *p, analysis_results *results,
                                       const capacity_try *t)
 {
@@ -181,6 +182,7 @@ static const char *censored_metric_of(const capacity_policy *p, analysis_results
     const analysis_runs runs = {.ids = ids};
     ANALYSIS_EACH(const analysis_requirement, r, p->requirements)
         if (r->op[0] == '<' && analysis_requirement_allows(r, capacity_mean(t, r->metric)) &&
+            !capacity_is_about(r, CAPACITY_LOSS_METRICS) &&
             analysis_runs_give_lower_bound(results, &runs, analysis_metric_row_find(r->metric)))
             return r->metric;
     return NULL;
