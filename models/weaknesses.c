@@ -19,13 +19,24 @@ static bool is_redundancy_message(unsigned message)
     return message == MIP6_MSG_VRRP || (message >= MIP6_MSG_PEER_HELLO && message < MIP6_MSG_IKE);
 }
 
-void model_weaknesses_lost(model_weaknesses *counts, const sim_packet *packet, unsigned cause)
+static void count_early_drops(model_weaknesses *counts, const sim_packet *batch, int64_t warm_up_ns)
+{
+    const int64_t step_ns = batch->past_us * INT64_C(1000);
+    if (batch->created_ns < warm_up_ns || batch->created_ns - step_ns >= warm_up_ns)
+        return;
+    counts->dropped_early += batch->count;
+    counts->early_steps_ns += batch->count * (double)step_ns;
+}
+
+void model_weaknesses_lost(model_weaknesses *counts, const sim_packet *packet, unsigned cause,
+                           int64_t warm_up_ns)
 {
     if (cause != MODEL_CAUSE_QUEUE_FULL && cause != MODEL_CAUSE_LINK_FULL)
         return;
     if (packet->flow != SIM_NO_FLOW) {
         *(cause == MODEL_CAUSE_QUEUE_FULL ? &counts->dropped_at_agents
                                           : &counts->dropped_at_links) += packet->count;
+        count_early_drops(counts, packet, warm_up_ns);
         return;
     }
     counts->dropped_updates += packet->message == MIP6_MSG_BU;
@@ -119,6 +130,21 @@ static bool misleads_policy(const model_weaknesses *counts, const model_places *
            (has_fragments(s) && exceeds_share_of_traffic(dropped, places, LOSS_WITH_FRAGMENTS));
 }
 
+/* A batch gets the loss of the preceding step, so the first measured batches get loss of the
+ * warm-up. That is an error only if they lose more than the run does on average. */
+static bool inherits_loss_of_warm_up(const model_weaknesses *counts, const model_places *places)
+{
+    static const double SHARE_OF_LOSS = 0.2, NEGLIGIBLE_LOSS = 0.001;
+    if (counts->dropped_early == 0)
+        return false;
+    const double dropped = (double)(counts->dropped_at_agents + counts->dropped_at_links);
+    const double early = (double)counts->dropped_early, step_ns = counts->early_steps_ns / early;
+    const double measured_ns = (double)(sim_now(places->net->engine) - places->net->warm_up_ns);
+    const double excess = early - dropped * step_ns / measured_ns;
+    return excess > SHARE_OF_LOSS * dropped &&
+           excess > NEGLIGIBLE_LOSS * (double)places->net->measured.sent;
+}
+
 /* Packets for a node without an agent wait for seconds while the router resolves its address. How
  * many are delivered in the end depends on the node's packet rate, which a bundle multiplies. */
 static bool has_slow_sessions_without_agent(const model_weaknesses *counts,
@@ -191,6 +217,10 @@ static void note_fluid_queues(const model_weaknesses *counts, const model_places
         line(user, MODEL_UNRELIABLE "packet-level and fluid traffic shared full queues, where "
                    "fluid mode drops too much of the fluid. Give each section a `step` in which "
                    "the slowest queue serves at least 100 of its packets. " CHECK_FLUID);
+    if (inherits_loss_of_warm_up(counts, places))
+        line(user, MODEL_UNRELIABLE "an overload ended near the end of the warm-up, and fluid mode "
+                   "may count loss of the warm-up as measured. Change scenario.warm-up, or use a "
+                   "shorter `step`. " CHECK_FLUID);
 }
 
 /* How full queues affect the protocols and the policy. */

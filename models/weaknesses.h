@@ -12,9 +12,12 @@ typedef struct model_weaknesses {
     uint64_t dropped_updates, dropped_acknowledgements;     /* by full queues, as below */
     uint64_t dropped_redundancy;    /* VRRP advertisements, and messages between peers */
     uint64_t dropped_at_agents, dropped_at_links;           /* packets of flows */
+    uint64_t dropped_early;         /* those of them whose batch's step began in the warm-up */
+    double early_steps_ns;          /* the length of that step, summed over these packets */
 } model_weaknesses;
 
-void model_weaknesses_lost(model_weaknesses *counts, const sim_packet *packet, unsigned cause);
+void model_weaknesses_lost(model_weaknesses *counts, const sim_packet *packet, unsigned cause,
+                           int64_t warm_up_ns);
 /* Calls `line` with a note that begins with MODEL_UNRELIABLE for each condition that was met. The
  * notes have no numbers, so that replications print them once. */
 void model_weaknesses_notes(const model_weaknesses *counts, const model_places *places,
