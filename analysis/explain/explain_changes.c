@@ -18,8 +18,8 @@ static void read_event(analysis_results *r, int64_t run_id, int64_t id, analysis
         service->event = analysis_column(s, 0);
 }
 
-/* Find the event that made a node leave an agent: a failure of the agent while it served the
- * node, or else a problem of the node. May be NULL. */
+/* Returns the kind of event that made a node leave an agent, or NULL if there is none. A failure
+ * of the agent comes first; then an expired binding, a registration timeout or a rejection. */
 static const char *read_trouble(analysis_results *r, int64_t run_id, int64_t id,
                           const analysis_service *before, double until_s)
 {

@@ -201,7 +201,8 @@ bool model_policy_evens_out(const model_settings *s)
     return any;
 }
 
-/* The row of a rule follows that of its policy, and takes precedence. */
+/* The last matching row of the support table counts. An assignment rule is listed after its
+ * policy, so the rule's entry overrides the policy's. */
 model_reach model_reach_of(const model_settings *s)
 {
     g_auto(keys_in_use) use = keys_in_use_of(s->config);

@@ -14,7 +14,8 @@
 
 typedef enum name_kind { NAME_TEXT, NAME_NUMBER, NAME_NONE } name_kind;
 
-/* A name is a text or a whole number, in a column whose title does not suggest traffic. */
+/* Can this cell identify a series, such as a gateway or a site? Text and whole numbers can, unless
+ * the column's title suggests that it holds traffic. */
 static name_kind kind_of_name(const sim_column *column, const char *cell)
 {
     if (!column->holds_series || column->is_named || column->role == SIM_ROLE_RATE ||

@@ -7,7 +7,8 @@
 #include "analysis/base/each.h"
 #include "sim/fit/titles.h"
 
-/* Returns the words of the series' column, but none for traffic, a direction or a unit; g_free. */
+/* Returns the title of the series' column without the words for traffic, a direction or a unit.
+ * The caller frees the result with g_free. */
 static char *words_of_column(const sim_throughput *series)
 {
     const char *labels_end = series->has_labels ? strrchr(series->gateway, '"') : NULL;

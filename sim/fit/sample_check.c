@@ -259,8 +259,10 @@ static bool has_many_gaps(const sim_throughput *series)
     return n >= ENOUGH_SAMPLES && 6 * gaps > n;
 }
 
-/* All samples of a rate have the same weight, so that their mean is the plain one. Events with the
- * same time are added. has_events: the rows name series, of which the longest is irregular. */
+/* Converts volumes to bit/s, and gives each sample its interval. Samples that are already rates
+ * all get the same interval, so their time-weighted mean is the arithmetic mean. In an event log,
+ * volumes with the same timestamp are added. has_events: the file is such a log, because its rows
+ * name their series and the longest series has irregular timestamps. */
 static void convert_samples_to_rates(sim_throughput *series, bool has_events)
 {
     const bool is_volume = series->dimension == SIM_DIMENSION_VOLUME;

@@ -136,8 +136,8 @@ static bool is_case_change(const char *title, int at)
            (g_ascii_islower(title[at - 1]) || g_ascii_isdigit(title[at - 1]));
 }
 
-/* A single letter after a change of case is not taken for a unit, so linkB/s is not read as B/s.
- * Without a change of case, a unit can only follow rx or tx. */
+/* A unit may start a word of the title. Within a word, it may follow rx or tx (rxkB/s), or start at
+ * a capital (linkMbps). It then needs two letters, because the B of linkB/s may name a link. */
 static bool may_start_unit(const char *title, int at)
 {
     return at == 0 || (is_title_border(title[at - 1]) && title[at - 1] != '/') ||

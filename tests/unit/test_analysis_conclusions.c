@@ -564,7 +564,8 @@ Test(analysis_conclusions, means_and_pooled_distributions_have_their_known_value
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
         g_autoptr(analysis_drawing) d = figure(names[i]);
         bool cumulative = strcmp(names[i], "information-age") == 0;
-        /* The row at the end of the second step. Only `outages` leaves the corners to gnuplot. */
+        /* The curves are step functions, and this is the data row at which the second step ends.
+         * `outages` has fewer rows, because gnuplot draws the corners of its steps. */
         const guint row = cumulative ? 4 : strcmp(names[i], "outages") == 0 ? 2 : 3;
         PLOTS(d, 1, row, 0, 6);
         PLOTS(d, 1, row, 1, cumulative ? 200.0 / 3 : 1.0 / 3);
