@@ -1,0 +1,283 @@
+/* See explain_evidence.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/explain/explain_evidence.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/overload.h"
+#include "analysis/base/quantity.h"
+#include "analysis/base/samples.h"
+
+typedef struct threat {
+    bool floods;                /* true: floods agents */
+    double from_s, to_s;
+} threat;
+
+/* ---- evidence of a run ------------------------------------------------------------------- */
+
+static char *key_of(int64_t agent, int64_t time)
+{
+    return g_strdup_printf("%" G_GINT64_FORMAT " %" G_GINT64_FORMAT, agent, time);
+}
+
+static void keep(GHashTable *table, int64_t agent, int64_t time, double value)
+{
+    g_hash_table_insert(table, key_of(agent, time), g_memdup2(&value, sizeof value));
+}
+
+static double find(GHashTable *table, int64_t agent, int64_t time)
+{
+    g_autofree char *key = key_of(agent, time);
+    const double *value = g_hash_table_lookup(table, key);
+    return value ? *value : 0;
+}
+
+static void read_loads(analysis_evidence *e, const analysis_runs *run)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, 0, NULL,
+        "SELECT node_id, name, t_ns / 10000000000, sum(packets), sum(bytes),"
+        " min(10, (simulated_ns - t_ns) / 1e9) FROM node_load JOIN node USING (run_id,"
+        " node_id) JOIN run USING (run_id) WHERE run_id = ?1 GROUP BY 1, 3 ORDER BY 1");
+    analysis_server server = {0};
+    for (int64_t agent = -1; analysis_row(e->r, s);) {
+        if (sqlite3_column_int64(s, 0) != agent)
+            server = analysis_agent_server(e->r, run, (const char *)sqlite3_column_text(s, 1));
+        agent = sqlite3_column_int64(s, 0);
+        double load = analysis_server_load(&server, sqlite3_column_double(s, 3),
+                                           sqlite3_column_double(s, 4),
+                                           sqlite3_column_double(s, 5));
+        keep(e->loads, agent, sqlite3_column_int64(s, 2), isnan(load) ? 0 : load);
+    }
+}
+
+/* False if the run has not recorded them. */
+static bool read_overloads(analysis_evidence *e)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(e->r, e->run_id,
+        "SELECT node_id FROM node WHERE run_id = ?1 AND kind = 'home-agent'");
+    while (analysis_row(e->r, s)) {
+        const int64_t agent = sqlite3_column_int64(s, 0);
+        GArray *periods = analysis_overloads(e->r, e->run_id, agent);
+        if (!periods)
+            return false;
+        g_hash_table_insert(e->overloads, g_memdup2(&agent, sizeof agent), periods);
+    }
+    return true;
+}
+
+static void read_signalling(analysis_evidence *e)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, 0, NULL,
+        "SELECT node_id, t_ns / 1000000000, busy_ns / 1e9 FROM signal_work WHERE run_id = ?1");
+    while (analysis_row(e->r, s))
+        keep(e->signalling, sqlite3_column_int64(s, 0), sqlite3_column_int64(s, 1),
+             sqlite3_column_double(s, 2));
+}
+
+static void read_refused(analysis_evidence *e)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, 0, NULL,
+        "SELECT mn_id, t_ns / 1e9 FROM event WHERE run_id = ?1 AND kind = 'refused'"
+        " AND mn_id IS NOT NULL ORDER BY t_ns");
+    while (analysis_row(e->r, s)) {
+        int64_t id = sqlite3_column_int64(s, 0);
+        double second = sqlite3_column_double(s, 1);
+        GArray *times = g_hash_table_lookup(e->refused, &id);
+        if (!times) {
+            times = g_array_new(FALSE, FALSE, sizeof(double));
+            g_hash_table_insert(e->refused, g_memdup2(&id, sizeof id), times);
+        }
+        g_array_append_val(times, second);
+    }
+}
+
+static double seconds_of(const char *text, double otherwise)
+{
+    double value;
+    const char *unit;
+    return text && analysis_quantity(text, &value, &unit) ? value : otherwise;
+}
+
+static void read_threats(analysis_evidence *e)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, 0, NULL,
+        "SELECT k.value, a.value, u.value FROM run_param k"
+        " LEFT JOIN run_param a ON a.run_id = k.run_id"
+        "  AND a.key = rtrim(k.key, 'kind') || 'at'"
+        " LEFT JOIN run_param u ON u.run_id = k.run_id"
+        "  AND u.key = rtrim(k.key, 'kind') || 'until'"
+        " WHERE k.run_id = ?1 AND k.key GLOB 'threat *.kind' AND k.value <> 'false-load'");
+    while (analysis_row(e->r, s)) {
+        threat t = {
+            .floods = g_str_has_suffix((const char *)sqlite3_column_text(s, 0), "-flood"),
+            .from_s = seconds_of((const char *)sqlite3_column_text(s, 1), 0),
+            .to_s = seconds_of((const char *)sqlite3_column_text(s, 2), INFINITY)};
+        g_array_append_val(e->threats, t);
+    }
+}
+
+bool analysis_run_has_failover(analysis_results *r, int64_t run_id)
+{
+    g_autofree char *system = analysis_recorded(r, run_id, "system.kind");
+    return system && strcmp(system, "none") != 0;
+}
+
+analysis_evidence *analysis_evidence_new(analysis_results *r, int64_t run_id)
+{
+    analysis_evidence *e = g_new0(analysis_evidence, 1);
+    e->r = r;
+    e->run_id = run_id;
+    e->mn_id = -1;
+    e->overloads = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free,
+                                         (GDestroyNotify)g_array_unref);
+    e->loads = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    e->signalling = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    e->refused = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free,
+                                       (GDestroyNotify)g_array_unref);
+    e->threats = g_array_new(FALSE, FALSE, sizeof(threat));
+    e->messages = g_array_new(FALSE, FALSE, sizeof(analysis_lost_message));
+    g_autoptr(GPtrArray) runs = analysis_group_runs(r, &run_id, 1, NULL);
+    if (!read_overloads(e) && runs)
+        read_loads(e, g_ptr_array_index(runs, 0));
+    read_signalling(e);
+    read_refused(e);
+    read_threats(e);
+    e->has_failover = analysis_run_has_failover(r, run_id);
+    e->split_brains = analysis_read_split_brains(r, run_id);
+    e->outages = analysis_read_failure_outages(r, run_id);
+    return e;
+}
+
+void analysis_evidence_free(analysis_evidence *e)
+{
+    g_hash_table_unref(e->overloads);
+    g_hash_table_unref(e->loads);
+    g_hash_table_unref(e->signalling);
+    g_hash_table_unref(e->refused);
+    g_array_unref(e->threats);
+    g_array_unref(e->split_brains);
+    g_hash_table_unref(e->outages);
+    g_array_unref(e->messages);
+    g_free(e);
+}
+
+/* Without periods of overload, the load of an interval is that of the nodes which the agent had
+ * when it began. That may be too little, so look at the next interval, too. */
+bool analysis_met_overload(const analysis_evidence *e, int64_t agent, double second)
+{
+    const GArray *periods = g_hash_table_lookup(e->overloads, &agent);
+    const int64_t interval = (int64_t)second / INTERVAL_S;
+    if (periods)
+        return analysis_overload_is_near(periods, second, second + 1);
+    return fmax(find(e->loads, agent, interval), find(e->loads, agent, interval + 1)) > 1;
+}
+
+double analysis_signalling_share(const analysis_evidence *e, int64_t agent, int64_t second)
+{
+    return find(e->signalling, agent, second);
+}
+
+/* ---- evidence of a node ------------------------------------------------------------------ */
+
+analysis_reason analysis_reason_of_link(const char *kind)
+{
+    if (strcmp(kind, "access-router") == 0)
+        return ANALYSIS_REASON_ACCESS;
+    if (strcmp(kind, "backhaul") == 0)
+        return ANALYSIS_REASON_BACKHAUL;
+    return strcmp(kind, "correspondent") == 0 || strcmp(kind, "core") == 0
+        ? ANALYSIS_REASON_CORRESPONDENT : ANALYSIS_REASON_HOME_LINK;
+}
+
+/* Why packets were lost that needed this message. kind: of the place where the message was lost. */
+static analysis_reason reason_of_message(const char *cause, const char *kind, bool resolves)
+{
+    if (strcmp(cause, "queue-full") == 0)
+        return resolves ? ANALYSIS_REASON_SWALLOWED_ANSWER : ANALYSIS_REASON_SWALLOWED_UPDATE;
+    if (g_str_has_prefix(cause, "agent-"))      /* read_messages selects only discovery requests */
+        return ANALYSIS_REASON_DISCOVERY;
+    if (strcmp(cause, "link-full") == 0)
+        return analysis_reason_of_link(kind);
+    if (strcmp(cause, "no-security-association") == 0)
+        return ANALYSIS_REASON_KEYS;
+    return resolves ? ANALYSIS_REASON_LOST_ANSWER : ANALYSIS_REASON_LOST_UPDATE;
+}
+
+/* A switch message that is lost while an agent serves the node costs no packet: the node stays. */
+void analysis_read_messages(analysis_evidence *e, int64_t mn_id)
+{
+    if (e->mn_id == mn_id)
+        return;
+    e->mn_id = mn_id;
+    g_array_set_size(e->messages, 0);
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, mn_id, NULL,
+        "SELECT t_ns / 1e9, message LIKE 'neighbour-%%', cause, kind FROM signal_loss"
+        " JOIN node USING (run_id, node_id) WHERE run_id = ?1 AND mn_id = ?2 AND (cause IN"
+        " ('queue-full', 'link-full', 'link-loss', 'scripted-loss', 'no-security-association')"
+        " OR " ANALYSIS_STALLED_DISCOVERY ") AND NOT (" ANALYSIS_SWITCH_MESSAGE " AND EXISTS"
+        " (SELECT 1 FROM node_service s WHERE s.run_id = ?1 AND s.mn_id = ?2 AND began_ns <= t_ns"
+        "  AND ifnull(ended_ns > t_ns, 1))) ORDER BY t_ns");
+    while (analysis_row(e->r, s)) {
+        analysis_lost_message m = {.second = sqlite3_column_double(s, 0),
+                          .resolves = sqlite3_column_int(s, 1) != 0};
+        m.reason = reason_of_message((const char *)sqlite3_column_text(s, 2),
+                                     (const char *)sqlite3_column_text(s, 3), m.resolves);
+        g_array_append_val(e->messages, m);
+    }
+}
+
+const analysis_lost_message *analysis_last_lost(const analysis_evidence *e, bool resolves,
+                                                double second)
+{
+    const analysis_lost_message *last = NULL;
+    double since_s = second - (resolves ? RESOLVING_S : REGISTERING_S);
+    for (guint i = 0; i < e->messages->len; i++) {
+        const analysis_lost_message *m = &g_array_index(e->messages, analysis_lost_message, i);
+        if (m->resolves == resolves && m->second >= since_s && m->second <= second + 1)
+            last = m;
+    }
+    return last;
+}
+
+/* A node that is never served again may have given up after a rejection, however long ago. A
+ * rejection explains nothing once another service has begun. */
+bool analysis_was_refused(const analysis_evidence *e, const analysis_node_story *story,
+                          double second)
+{
+    const GArray *times = g_hash_table_lookup(e->refused, &story->id);
+    const guint n = story->services->len;
+    const analysis_service *last = n ? g_ptr_array_index(story->services, n - 1) : NULL;
+    const double without_since_s = last && last->ended ? fmin(second, last->to_s) : second;
+    double since_s = without_since_s - REFUSED_S;
+    ANALYSIS_EACH(const analysis_service, s, story->services)
+        if (s->from_s <= second)
+            since_s = fmax(since_s, s->from_s);
+    for (guint i = 0; times && i < times->len; i++) {
+        double t = g_array_index(times, double, i);
+        if (t >= since_s && t < second + 1)
+            return true;
+    }
+    return false;
+}
+
+double analysis_time_since_cell(const analysis_evidence *e, int64_t mn_id,
+                                const analysis_loss_row *row)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, mn_id, NULL,
+        "SELECT ended_ns / 1e9 FROM node_path WHERE run_id = ?1 AND mn_id = ?2 AND node_id = %"
+        G_GINT64_FORMAT " AND began_ns / 1e9 <= %.9f ORDER BY 1 DESC LIMIT 1", row->place,
+        row->second);
+    return analysis_row(e->r, s) ? row->second - sqlite3_column_double(s, 0) : 0;
+}
+
+/* Attacks may have effects until nodes register again. */
+bool analysis_is_attacked(const analysis_evidence *e, bool by_flood, double second)
+{
+    for (guint i = 0; i < e->threats->len; i++) {
+        const threat *t = &g_array_index(e->threats, threat, i);
+        if (t->floods == by_flood && second + 1 > t->from_s && second < t->to_s + REGISTERING_S)
+            return true;
+    }
+    return false;
+}

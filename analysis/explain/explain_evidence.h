@@ -1,0 +1,68 @@
+/* What a run recorded around the losses of its nodes: overloads, signalling, lost messages,
+ * rejections and attacks.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/explain/explain_private.h"
+
+/* For how long there may be effects of a lost message of registration, a refusal, and a lost
+ * message of neighbour discovery. REGISTERING_S exceeds the longest time after which a Binding
+ * Update is repeated, 32 s (MAX_BINDACK_TIMEOUT). INTERVAL_S: between rows of table node_load.
+ * AFTER_S: neighbours on the home link learn of a change so much later. */
+enum { REGISTERING_S = 40, REFUSED_S = 120, RESOLVING_S = 5, INTERVAL_S = 10, AFTER_S = 2 };
+
+/* A lost signalling message. */
+typedef struct analysis_lost_message {
+    double second;
+    bool resolves;              /* true: neighbour discovery */
+    analysis_reason reason;     /* why packets were lost that needed this message */
+} analysis_lost_message;
+
+typedef struct analysis_evidence {
+    analysis_results *r;
+    int64_t run_id;
+    GHashTable *overloads;      /* node_id of an agent -> GArray of analysis_overload */
+    /* For runs without periods of overload: text "agent interval" -> double, its load. */
+    GHashTable *loads;
+    GHashTable *signalling;     /* text "agent second" -> double: share of time for signalling */
+    GHashTable *refused;        /* mn_id -> GArray of double: seconds in which agents refused it */
+    GArray *threats;
+    bool has_failover;
+    GArray *split_brains;       /* analysis_period */
+    GHashTable *outages;        /* as analysis_read_failure_outages returns them */
+    int64_t mn_id;              /* node of `messages`; -1: none was read yet */
+    GArray *messages;           /* analysis_lost_message, by time */
+} analysis_evidence;
+
+/* Packets that a node lost at one place, for one cause, in one second. */
+typedef struct analysis_loss_row {
+    int64_t place;              /* node_id */
+    const char *kind, *cause;   /* kind: of the place, such as `access-router` */
+    double second;
+} analysis_loss_row;
+
+analysis_evidence *analysis_evidence_new(analysis_results *results, int64_t run_id);
+void analysis_evidence_free(analysis_evidence *e);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_evidence, analysis_evidence_free)
+bool analysis_run_has_failover(analysis_results *results, int64_t run_id);
+
+/* Was the agent overloaded in this second, or so near to it that its queue may be full? */
+bool analysis_met_overload(const analysis_evidence *e, int64_t agent, double second);
+/* The share of this second that the agent spent on signalling. */
+double analysis_signalling_share(const analysis_evidence *e, int64_t agent, int64_t second);
+bool analysis_is_attacked(const analysis_evidence *e, bool by_flood, double second);
+/* The reason for a loss on a full link. kind: of the place, such as `access-router`. */
+analysis_reason analysis_reason_of_link(const char *kind);
+
+/* Load the lost messages of a node. Call this before analysis_last_lost. */
+void analysis_read_messages(analysis_evidence *e, int64_t mn_id);
+/* The last message of this kind whose loss may still have effects in this second; or NULL. */
+const analysis_lost_message *analysis_last_lost(const analysis_evidence *e, bool resolves,
+                                                double second);
+bool analysis_was_refused(const analysis_evidence *e, const analysis_node_story *story,
+                          double second);
+/* Returns the seconds between the node's departure from a cell and the loss of its packets in that
+ * cell, or 0 if no visit to the cell is recorded. */
+double analysis_time_since_cell(const analysis_evidence *e, int64_t mn_id,
+                                const analysis_loss_row *row);

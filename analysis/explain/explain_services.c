@@ -1,0 +1,80 @@
+/* Reads which agents served a mobile node, and when.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/explain/explain_private.h"
+
+analysis_node_story *analysis_node_story_new(const char *node, int64_t id)
+{
+    analysis_node_story *story = g_new0(analysis_node_story, 1);
+    story->node = g_intern_string(node);
+    story->id = id;
+    story->losses = g_ptr_array_new_with_free_func(g_free);
+    story->services = g_ptr_array_new_with_free_func(g_free);
+    story->pauses = g_array_new(FALSE, FALSE, sizeof(analysis_pause));
+    story->setbacks = g_array_new(FALSE, FALSE, sizeof(analysis_setback));
+    return story;
+}
+
+void analysis_node_story_free(analysis_node_story *story)
+{
+    if (!story)
+        return;
+    g_ptr_array_free(story->losses, TRUE);
+    g_ptr_array_free(story->services, TRUE);
+    g_array_unref(story->pauses);
+    g_array_unref(story->setbacks);
+    g_clear_pointer(&story->downloads, g_ptr_array_unref);
+    g_free(story);
+}
+
+void analysis_read_sites(analysis_results *r, int64_t run_id, int64_t id, analysis_service *service)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, id, service->agent,
+        "SELECT here.site, there.site, (SELECT min(queue_wire) / 655.35 FROM ha_sample q"
+        "  JOIN site USING (run_id, node_id) WHERE run_id = ?1 AND site.site = there.site"
+        "  AND t_ns / 1e9 BETWEEN %.9f AND %.9f)"
+        " FROM node a JOIN site here USING (run_id, node_id) JOIN node_path p USING (run_id)"
+        " JOIN site there ON there.run_id = a.run_id AND there.node_id = p.node_id"
+        " WHERE a.run_id = ?1 AND a.name = ?3 AND mn_id = ?2 AND p.began_ns / 1e9 <= %.9f"
+        " ORDER BY p.began_ns DESC LIMIT 1", service->from_s - 1, service->from_s, service->from_s);
+    if (analysis_row(r, s)) {
+        service->site = analysis_column(s, 0);
+        service->node_site = analysis_column(s, 1);
+        service->least = sqlite3_column_double(s, 2);
+    }
+}
+
+void analysis_read_services(analysis_results *r, int64_t run_id, int64_t id,
+                            analysis_node_story *story)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, id, NULL,
+        "SELECT a.name, began_ns / 1e9, coalesce(ended_ns, simulated_ns) / 1e9,"
+        " ended_ns IS NOT NULL, simulated_ns / 1e9, EXISTS (SELECT 1 FROM run_param p"
+        "  WHERE p.run_id = ?1 AND (key = 'mobile-nodes.session-length' AND value <> '0 s'"
+        "   OR key = 'mobility.model' AND value = 'trace')), node_id"
+        " FROM node_service s JOIN run USING (run_id)"
+        " JOIN node a USING (run_id, node_id) WHERE run_id = ?1 AND mn_id = ?2 ORDER BY 2");
+    while (analysis_row(r, s)) {
+        analysis_service *service = g_new0(analysis_service, 1);
+        service->agent = analysis_column(s, 0);
+        service->agent_id = sqlite3_column_int64(s, 6);
+        service->from_s = sqlite3_column_double(s, 1);
+        service->to_s = sqlite3_column_double(s, 2);
+        service->ended = sqlite3_column_int(s, 3) != 0;
+        story->end_s = sqlite3_column_double(s, 4);
+        story->may_leave = sqlite3_column_int(s, 5) != 0;
+        g_ptr_array_add(story->services, service);
+    }
+    g_autoptr(sqlite3_stmt) left = analysis_explain_query(r, run_id, id, NULL,
+        "SELECT t_ns / 1e9 FROM event WHERE run_id = ?1 AND mn_id = ?2 AND kind = 'mn-left'");
+    story->left_s = analysis_row(r, left) ? sqlite3_column_double(left, 0) : 0;
+    analysis_read_pauses(r, run_id, story);
+    analysis_read_setbacks(r, run_id, story);
+}
+
+bool analysis_node_has_left(const analysis_node_story *story)
+{
+    guint n = story->services->len;
+    const analysis_service *last = n ? g_ptr_array_index(story->services, n - 1) : NULL;
+    return story->may_leave && last && last->ended && !last->given_up && !story->trouble;
+}
