@@ -19,6 +19,11 @@ static outage_sum add_outages(outage_sum *all, sqlite3_stmt *row, int column)
     return one;
 }
 
+bool analysis_is_outage_duration(const char *metric)
+{
+    return g_str_has_prefix(metric, "failure_outage_");
+}
+
 /* The difference of the means is compared with the one that remains if each failure has the same
  * weight on both sides (direct standardisation). */
 bool analysis_outage_mix_decides(analysis_results *results, const char *ids, const char *other_ids)

@@ -59,9 +59,10 @@ class Page {
         const heads = ['agent', 'load', 'queue', 'nodes', 'dropped in this sample'].map(text => element('th', {scope: 'col'}, text));
         panel.details = element('details', {}, element('summary', {}, 'Values'),
             element('table', {}, element('thead', {}, element('tr', {}, ...heads)), panel.numbers));
-        const agents = this.legend(['bar', '', 'load; the line marks the capacity'], ['thin', 'var(--lost)', 'queue'],
+        const agents = this.legend(['bar', '', 'load; the line marks the capacity'],
+            ['thin', 'var(--lost)', `queue; up to the line it is ${plural(run.longestQueue, 'packet')} long`],
             ['dot', '', 'a node: the larger, the more traffic']);
-        const cells = this.legend(['dot', 'var(--lost)', 'loses packets'], ['dot hollow', '', 'no agent serves it']);
+        const cells = this.legend(['dot', 'var(--lost)', 'a packet of it is dropped in this second'], ['dot hollow', '', 'no agent serves it']);
         panel.element = element('section', {className: 'run'}, element('h2', {}, run.label), panel.now, panel.why, agents, panel.agents,
             cells, panel.cells, panel.details);
         this.get('runs').append(panel.element);

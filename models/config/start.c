@@ -113,6 +113,6 @@ const char *model_start_note(const model_settings *s)
     if (s->mobile_nodes->steady_start || !start_is_rush(s))
         return NULL;
     return "the start may bias the results: the first sessions start faster than agents can "
-           "report their load, which overloads some agents beyond the warm-up, as after an "
-           "outage. Unless that is intended, set mobile-nodes.steady-start = on";
+           "report their load, which can unbalance the agents beyond the warm-up, as after "
+           "an outage. Unless that is intended, set mobile-nodes.steady-start = on";
 }

@@ -1,0 +1,52 @@
+/* See overflow_marks.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/figures/overflow_marks.h"
+
+#include <math.h>
+
+/* FIRST_OBJECT is the first of the tags that gnuplot's objects get here. STEPS is the resolution of
+ * the marks: a shorter gap than this fraction of the axis would be narrower than a pixel. */
+enum { FIRST_OBJECT = 1000, STEPS = 800 };
+
+static void put_overflow_mark(analysis_plot *p, int index, double from_s, double to_s)
+{
+    analysis_plot_add(p, "set object %d rectangle from %.10g, graph 0 to %.10g, graph 0.14 front "
+                      "fc rgb '#d00000' fs solid noborder", FIRST_OBJECT + index, from_s, to_s);
+}
+
+int analysis_plot_mark_overflows(analysis_plot *p, int64_t run_id,
+                                 const analysis_agent_samples *agent, double from_s, double to_s)
+{
+    if (!analysis_has_table(p->results, "queue_drop") ||
+        !analysis_any(p->results, "SELECT 1 FROM queue_drop WHERE run_id = %" G_GINT64_FORMAT,
+                      run_id))
+        return 0;
+    const double least_s = (to_s - from_s) / STEPS;
+    double sampled_s = 0, began_s = NAN, ended_s = NAN;
+    int marks = 0;
+    ANALYSIS_EACH_IN(const analysis_load_sample, sample, agent->samples) {
+        const double since_s = fmax(sampled_s, from_s), until_s = fmin(sample->t_s, to_s);
+        sampled_s = sample->t_s;
+        if (sample->overflow_packets <= 0 || until_s <= since_s)
+            continue;
+        if (since_s > ended_s + least_s) {
+            put_overflow_mark(p, marks++, began_s, ended_s);
+            began_s = NAN;
+        }
+        began_s = isnan(began_s) ? since_s : began_s;
+        ended_s = fmin(fmax(until_s, began_s + least_s), to_s);
+    }
+    if (isnan(began_s))
+        return 0;
+    put_overflow_mark(p, marks++, began_s, ended_s);
+    analysis_plot_note(p, "Red marks the sampling intervals in which the full queue dropped at "
+                          "least one packet");
+    return marks;
+}
+
+void analysis_plot_unmark_overflows(analysis_plot *p, int marks)
+{
+    if (marks > 0)
+        analysis_plot_add(p, "unset for [tag = %d:%d] object tag", FIRST_OBJECT,
+                          FIRST_OBJECT + marks - 1);
+}

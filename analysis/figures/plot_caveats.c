@@ -1,0 +1,106 @@
+/* Warnings that figures share: where a value does not mean what it seems to, and where two values
+ * cannot be compared. See plot_draw.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <string.h>
+
+#include "analysis/base/format.h"
+#include "analysis/base/idle_failure.h"
+#include "analysis/base/losses.h"
+#include "analysis/base/omitted.h"
+#include "analysis/base/outage_mix.h"
+#include "analysis/base/probes.h"
+#include "analysis/base/samples.h"
+#include "analysis/base/scale_label.h"
+#include "analysis/figures/plot_draw.h"
+
+/* From this many signalling packets per data packet on, figures of the load mention them. */
+static const double MUCH_SIGNALLING = 0.05;
+
+bool analysis_plot_tell_bound(analysis_plot *p, const analysis_runs *runs, const char *metric,
+                              const char *label)
+{
+    const analysis_metric_row *row = analysis_metric_row_find(metric);
+    if (!analysis_runs_give_lower_bound(p->results, runs, row))
+        return false;
+    g_autofree char *claim = g_strdup_printf(
+        ": %s is a lower bound, since some cases had not finished",
+        (row->of_all ? row->of_all : row)->words);
+    g_autofree char *whole = g_strconcat(label, claim, NULL);
+    const char *said = strstr(p->warnings->str, claim);
+    if (said && !strstr(p->warnings->str, whole))       /* one sentence lists all labels */
+        g_string_insert(p->warnings, said - p->warnings->str, analysis_print("; %s", label));
+    else
+        analysis_plot_warn(p, "%s", whole);
+    return true;
+}
+
+void analysis_plot_tell_fewer(analysis_plot *p, size_t values, size_t most, const char *label)
+{
+    if (values == 0)
+        analysis_plot_warn(p, "%s: no value", label);
+    else if (values < most)
+        analysis_plot_warn(p, "%s: only %zu replication%s", label, values, values == 1 ? "" : "s");
+}
+
+void analysis_plot_tell_load(analysis_plot *p)
+{
+    if (analysis_any(p->results,
+            "SELECT 1 FROM metric m WHERE run_id IN (%s) AND name = 'sent_packets'"
+            " AND node_id IS NULL AND value * %g <"
+            " (SELECT total(packets) FROM signalling s WHERE s.run_id = m.run_id)",
+            p->ids, MUCH_SIGNALLING))
+        analysis_plot_warn(p, "Load does not include signalling");
+    const char *note = analysis_estimated_load_note(p->results, p->ids);
+    if (note)
+        analysis_plot_warn(p, "%s", note);
+    note = analysis_unbound_load_note(p->results, p->ids);
+    if (note)
+        analysis_plot_warn(p, "%s", note);
+}
+
+void analysis_plot_tell_probes(analysis_plot *p)
+{
+    const char *note = analysis_probe_note(p->results, p->ids);
+    if (note)
+        analysis_plot_warn(p, "%s", note);
+}
+
+void analysis_plot_tell_metric(analysis_plot *p, const char *metric)
+{
+    g_autoptr(GHashTable) policies = g_hash_table_new(g_str_hash, g_str_equal);
+    ANALYSIS_EACH(const analysis_runs, runs, p->subject->groups)
+        if (g_hash_table_add(policies, (gpointer)runs->policy))
+            analysis_plot_tell_idle_failure(p, runs);
+    if (g_str_has_prefix(metric, "failure_"))
+        analysis_plot_tell_probes(p);
+    if (strcmp(metric, "peak_queue_packets") == 0 &&
+        analysis_runs_with_full_queue(p->results, p->ids) > 0)
+        analysis_plot_warn(p, "Some queues overflowed: their peak is only the buffer size");
+    if (strcmp(metric, "signalling_bytes_per_mn_hour") == 0 && analysis_any(p->results,
+            "SELECT 1 FROM signalling s WHERE run_id IN (%s) AND message = 'icmp-error' AND NOT"
+            " EXISTS (SELECT 1 FROM metric m WHERE m.run_id = s.run_id"
+            "  AND name = 'icmp_error_bytes_per_mn_hour')", p->ids))
+        analysis_plot_warn(p, "Runs of earlier releases count ICMPv6 errors for lost data as "
+                              "signalling");
+}
+
+void analysis_plot_tell_unscaled(analysis_plot *p, const char *what)
+{
+    if (analysis_scale_of(p->results, p->ids) > 1)
+        analysis_plot_warn(p, "%s hold for the sample only, not for all sessions", what);
+}
+
+void analysis_plot_tell_idle_failure(analysis_plot *p, const analysis_runs *runs)
+{
+    const char *note = analysis_idle_failure_note(p->results, p->ids, runs->policy);
+    if (note)
+        analysis_plot_warn(p, "%s", note);
+}
+
+void analysis_plot_tell_outage_mix(analysis_plot *p, const analysis_runs *runs,
+                                   const analysis_runs *other)
+{
+    if (analysis_outage_mix_decides(p->results, runs->ids, other->ids))
+        analysis_plot_warn(p, "These outages differ mainly in which failures cause them, not in how "
+                              "fast nodes recover: compare one failure at a time");
+}
