@@ -100,7 +100,7 @@ live-check: deps-check
 
 # Rules about the source and proof of the library's isolation; clang-tidy on new files.
 .PHONY: tidy lint
-tidy: $(LIBMIP6)
+tidy: $(LIBMIP6) $(BINARY)
 	$(Q)tests/tidy.sh $(LIBMIP6)
 lint: deps-check
 	$(Q)$(MAKE) --no-print-directory $(BUILD)/gen/version.h

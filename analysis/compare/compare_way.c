@@ -11,6 +11,8 @@
 /* Losses lower the load, so a policy must not lose more packets than static DHAAD. One in a
  * thousand is allowed, since moving a node may cost some. */
 #define LOSS 0.001
+/* The share of the gap by which a policy's mean load may exceed that of static DHAAD. */
+#define MORE_TRAFFIC 0.1
 
 /* Index of static DHAAD; n_policies if it was not run. */
 static guint static_dhaad_of(const analysis_comparison *c)
@@ -39,6 +41,18 @@ static void measure_way(const analysis_comparison *c, const double *loads, analy
     out->interval.known = out->known && out->n >= analysis_fewest_runs(c->level);
 }
 
+/* Traffic that static DHAAD loses before it reaches an agent, as after a failure, is in neither
+ * its peak load nor its LPT reference. A policy that forwards this traffic cannot reach them. */
+static bool has_more_traffic(const analysis_comparison *c, guint policy)
+{
+    const analysis_compare_side own = {c, policy}, plain = {c, static_dhaad_of(c)};
+    const double gap = analysis_compare_mean(&plain, "peak_load") -
+                       analysis_compare_mean(&plain, "peak_load_lpt");
+    const double more = analysis_compare_mean(&own, "mean_load") -
+                        analysis_compare_mean(&plain, "mean_load");
+    return more > MORE_TRAFFIC * gap;
+}
+
 /* With downloads, peak loads say little: senders may fill the capacity that balancing frees. */
 static bool has_way(const analysis_comparison *c)
 {
@@ -56,7 +70,8 @@ bool analysis_compare_way(const analysis_comparison *c, guint policy, analysis_w
      * without a peak load. */
     out->lossy = !(out->known && out->share <= 0) &&
                  analysis_loses_more(c, static_dhaad_of(c), policy, LOSS);
-    out->known = out->known && !out->lossy;
+    out->busier = out->known && !out->lossy && has_more_traffic(c, policy);
+    out->known = out->known && !out->lossy && !out->busier;
     return out->n > 0;
 }
 
@@ -88,6 +103,8 @@ void analysis_compare_way_text(const analysis_comparison *c, const analysis_styl
         g_string_append_printf(out, "  %-*s", width, c->policies[k]);
         if (way.known)
             g_string_append_printf(out, "%7.1f %%", 100 * way.share);
+        else if (way.busier)
+            g_string_append(out, "    n/a: the agents have more traffic to share");
         else
             g_string_append(out, way.lossy ? "    n/a: more packets are lost"
                                            : "    n/a: " STATIC " may be optimal already");
@@ -114,7 +131,8 @@ void analysis_compare_way_json(const analysis_comparison *c, GString *out)
         analysis_json_number(out, "n", (double)way.n);
         analysis_json_number(out, "percent", way.known ? 100 * way.share : NAN);
         analysis_json_interval(out, &way.interval, 100, "Fieller");
-        analysis_json_text(out, "why_not", way.known ? NULL : way.lossy ? "loss" : "no way to go");
+        const char *why_not = way.lossy ? "loss" : way.busier ? "more traffic" : "no way to go";
+        analysis_json_text(out, "why_not", way.known ? NULL : why_not);
         analysis_json_close(out, "}");
     }
     analysis_json_close(out, "]");

@@ -245,8 +245,8 @@ static void remark_on_search(remark_list *list, const capacity_policy *p, bool i
 
 /* ---- the crash ------------------------------------------------------------------------------- */
 
-/* "2, the crash of madrid leaves the busiest anchor at 107 % and a lasting loss of 3.1 %. Its
- * sessions are without service for 5 s, and the requirements hold again after 12 min." */
+/* "2, the crash of madrid leaves the busiest anchor at 107 % and a lasting loss of 3.1 %. The
+ * outage, which does not count, lasts 5 s, and the requirements hold again after 12 min." */
 static const char *aftermath_text(const capacity_question *q, const capacity_try *t)
 {
     const capacity_recovery *r = t->recovery;
@@ -254,12 +254,16 @@ static const char *aftermath_text(const capacity_question *q, const capacity_try
     const char *again = isnan(r->holds_again_s)
         ? analysis_print("do not hold again within %s", rounded_time_text(r->watched_s))
         : analysis_print("hold again after %s", rounded_time_text(r->holds_again_s));
+    const char *outage = t->run_ids->len == 1
+        ? analysis_print("%s, and", rounded_time_text(r->outage_s))
+        : analysis_print("%s on average and %s in the worst run. Averaged over the runs,",
+                         rounded_time_text(r->outage_s), rounded_time_text(r->longest_outage_s));
     return analysis_print(
         "%s, the crash of %s leaves %sa lasting loss of %s. The outage, which does not count, "
-        "lasts %s, and the requirements %s.", t->value, t->failure->name,
+        "lasts %s the requirements %s.", t->value, t->failure->name,
         isnan(load) ? "" : analysis_print("the busiest %s at %s and ", capacity_noun(q),
                                           capacity_load_text(load)),
-        mean_share_text(t, "loss_ratio"), rounded_time_text(r->outage_s), again);
+        mean_share_text(t, "loss_ratio"), outage, again);
 }
 
 static void remark_on_failed_crash(remark_list *list, guint policy)

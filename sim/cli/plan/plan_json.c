@@ -41,6 +41,7 @@ static void put_json_aftermath(const capacity_try *t, GString *out)
 {
     analysis_json_number(out, "lasting_loss", t ? capacity_mean(t, "loss_ratio") : NAN);
     analysis_json_number(out, "outage_s", t ? t->recovery->outage_s : NAN);
+    analysis_json_number(out, "longest_outage_s", t ? t->recovery->longest_outage_s : NAN);
     analysis_json_number(out, "holds_again_s", t ? t->recovery->holds_again_s : NAN);
     analysis_json_number(out, "watched_s", t ? t->recovery->watched_s : NAN);
 }
