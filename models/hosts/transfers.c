@@ -25,12 +25,19 @@ static_assert(sizeof(transfer) == 2 * SIM_LINE, "there may be a million");
 struct model_transfers {
     uint32_t first, n;
     transfer *all;              /* by data flow */
+    uint32_t *early;            /* by data flow: packets of its object that came in the warm-up */
 };
 
 static transfer *transfer_of(const model_flow *data)
 {
     const model_transfers *group = data->template->transfers;
     return &group->all[model_flow_index(data) - group->first];
+}
+
+static uint32_t *early_packets_of(const model_flow *data)
+{
+    const model_transfers *group = data->template->transfers;
+    return &group->early[model_flow_index(data) - group->first];
 }
 
 static const model_transport_settings *settings_of(const model_flow *data)
@@ -121,6 +128,7 @@ static void transfer_begin(model_flow *data, transfer *t, int64_t now_ns)
     model_transport_start(&t->transport, settings_of(data), model_flow_draw_object(data),
                           data->sent);
     t->began_ns = t->heard_ns = t->free_ns = now_ns;
+    *early_packets_of(data) = 0;
     transfer_ask(data, t, now_ns);
 }
 
@@ -131,6 +139,7 @@ static void transfer_notify(const model_flow *data, const transfer *t)
     const model_transferred what = {
         .node = data->node, .group = y->section->name, .began_ns = t->began_ns,
         .bytes = (uint64_t)done->arrived.n * (uint64_t)y->settings->packet_bytes,
+        .early_bytes = (uint64_t)*early_packets_of(data) * (uint64_t)y->settings->packet_bytes,
         .packets = done->n, .lost = done->arrived.next - done->first - done->arrived.n,
         .complete = done->arrived.n == done->n};
     MODEL_NOTIFY(&y->places->net->observers, transferred, &what);
@@ -205,6 +214,8 @@ void model_transfers_arrived(const model_places *places, const sim_packet *packe
     transfer *t = transfer_of(flow);
     if (t->transport.n == 0 || !model_transport_arrived(&t->transport, packet->number))
         return;
+    if (now_ns < places->net->warm_up_ns)
+        *early_packets_of(flow) = t->transport.arrived.n;
     send_answer(flow, t, packet->created_ns, now_ns);
     if (t->transport.arrived.n == t->transport.n)
         transfer_end(flow, t, now_ns);
@@ -218,13 +229,14 @@ const sim_entity_class model_transfer_class = {
 model_transfers *model_transfers_new(uint32_t first, uint32_t n)
 {
     model_transfers *group = g_new(model_transfers, 1);
-    *group = (model_transfers){first, n, sim_block_new(n, sizeof *group->all)};
+    *group = (model_transfers){first, n, sim_block_new(n, sizeof *group->all), g_new0(uint32_t, n)};
     return group;
 }
 
 void model_transfers_free(model_transfers *group)
 {
     sim_block_free(group->all);
+    g_free(group->early);
     g_free(group);
 }
 
