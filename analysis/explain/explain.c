@@ -48,6 +48,17 @@ int64_t analysis_explain_find(analysis_results *r, int64_t run_id, const char *k
     return id;
 }
 
+double analysis_in_flight(analysis_results *r, int64_t run_id, double *share)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
+        "SELECT total(iif(name = 'in_flight_packets', value, 0)),"
+        " total(iif(name = 'sent_packets', value, 0)) FROM metric WHERE run_id = ?1"
+        " AND node_id IS NULL AND name IN ('in_flight_packets', 'sent_packets')");
+    const double packets = analysis_row(r, s) ? sqlite3_column_double(s, 0) : 0;
+    *share = packets > 0 ? packets / sqlite3_column_double(s, 1) : 0;
+    return packets;
+}
+
 double analysis_explain_clock(analysis_results *r, int64_t run_id)
 {
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);

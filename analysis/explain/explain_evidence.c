@@ -173,6 +173,19 @@ bool analysis_met_overload(const analysis_evidence *e, int64_t agent, double sec
     return fmax(find(e->loads, agent, interval), find(e->loads, agent, interval + 1)) > 1;
 }
 
+double analysis_nearest_overload(const analysis_evidence *e, int64_t agent, double second)
+{
+    const GArray *periods = g_hash_table_lookup(e->overloads, &agent);
+    double nearest = INFINITY;
+    for (guint i = 0; periods && i < periods->len; i++) {
+        const analysis_overload *period = &g_array_index(periods, analysis_overload, i);
+        const double inside = fmax(period->from_s, fmin(second, period->to_s - 1));
+        if (fabs(inside - second) < fabs(nearest - second))
+            nearest = inside;
+    }
+    return isfinite(nearest) ? nearest : second;
+}
+
 double analysis_signalling_share(const analysis_evidence *e, int64_t agent, int64_t second)
 {
     return find(e->signalling, agent, second);
@@ -212,7 +225,11 @@ void analysis_read_messages(analysis_evidence *e, int64_t mn_id)
     e->mn_id = mn_id;
     g_array_set_size(e->messages, 0);
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, mn_id, NULL,
-        "SELECT t_ns / 1e9, message LIKE 'neighbour-%%', cause, kind FROM signal_loss"
+        "WITH done AS MATERIALIZED (SELECT t_ns AS done_ns FROM event WHERE run_id = ?1"
+        "  AND mn_id = ?2 AND kind IN ('registered', 'move', 'rehomed'))"
+        " SELECT t_ns / 1e9, message LIKE 'neighbour-%%', cause, kind, (SELECT"
+        "  ifnull(min(done_ns) / 1e9, 9e999) FROM done WHERE done_ns >= t_ns + 1e9)"
+        " FROM signal_loss"
         " JOIN node USING (run_id, node_id) WHERE run_id = ?1 AND mn_id = ?2 AND (cause IN"
         " ('queue-full', 'link-full', 'link-loss', 'scripted-loss', 'no-security-association')"
         " OR " ANALYSIS_STALLED_DISCOVERY ") AND NOT (" ANALYSIS_SWITCH_MESSAGE " AND EXISTS"
@@ -220,7 +237,8 @@ void analysis_read_messages(analysis_evidence *e, int64_t mn_id)
         "  AND ifnull(ended_ns > t_ns, 1))) ORDER BY t_ns");
     while (analysis_row(e->r, s)) {
         analysis_lost_message m = {.second = sqlite3_column_double(s, 0),
-                          .resolves = sqlite3_column_int(s, 1) != 0};
+                                   .registered_s = sqlite3_column_double(s, 4),
+                                   .resolves = sqlite3_column_int(s, 1) != 0};
         m.reason = reason_of_message((const char *)sqlite3_column_text(s, 2),
                                      (const char *)sqlite3_column_text(s, 3), m.resolves);
         g_array_append_val(e->messages, m);
@@ -234,7 +252,9 @@ const analysis_lost_message *analysis_last_lost(const analysis_evidence *e, bool
     double since_s = second - (resolves ? RESOLVING_S : REGISTERING_S);
     for (guint i = 0; i < e->messages->len; i++) {
         const analysis_lost_message *m = &g_array_index(e->messages, analysis_lost_message, i);
-        if (m->resolves == resolves && m->second >= since_s && m->second <= second + 1)
+        const bool is_superseded = !resolves && second >= m->registered_s + AFTER_S;
+        if (m->resolves == resolves && m->second >= since_s && m->second <= second &&
+            !is_superseded)
             last = m;
     }
     return last;
@@ -259,6 +279,16 @@ bool analysis_was_refused(const analysis_evidence *e, const analysis_node_story 
             return true;
     }
     return false;
+}
+
+bool analysis_was_told(const analysis_evidence *e, int64_t mn_id, const analysis_service *service)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, mn_id, NULL,
+        "SELECT 1 FROM (SELECT t_ns FROM decision WHERE run_id = ?1 AND mn_id = ?2"
+        "  AND outcome = 'sent' UNION ALL SELECT t_ns FROM event WHERE run_id = ?1 AND mn_id = ?2"
+        "  AND kind = 'switch-answered') WHERE t_ns / 1e9 BETWEEN %.9f AND %.9f LIMIT 1",
+        service->from_s, service->to_s);
+    return analysis_row(e->r, s);
 }
 
 double analysis_time_since_cell(const analysis_evidence *e, int64_t mn_id,

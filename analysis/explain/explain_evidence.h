@@ -15,6 +15,7 @@ enum { REGISTERING_S = 40, REFUSED_S = 120, RESOLVING_S = 5, INTERVAL_S = 10, AF
 /* A lost signalling message. */
 typedef struct analysis_lost_message {
     double second;
+    double registered_s;        /* when the node next completed a registration; or INFINITY */
     bool resolves;              /* true: neighbour discovery */
     analysis_reason reason;     /* why packets were lost that needed this message */
 } analysis_lost_message;
@@ -49,6 +50,8 @@ bool analysis_run_has_failover(analysis_results *results, int64_t run_id);
 
 /* Was the agent overloaded in this second, or so near to it that its queue may be full? */
 bool analysis_met_overload(const analysis_evidence *e, int64_t agent, double second);
+/* The nearest second in which the agent was overloaded; `second` itself if none is recorded. */
+double analysis_nearest_overload(const analysis_evidence *e, int64_t agent, double second);
 /* The share of this second that the agent spent on signalling. */
 double analysis_signalling_share(const analysis_evidence *e, int64_t agent, int64_t second);
 bool analysis_is_attacked(const analysis_evidence *e, bool by_flood, double second);
@@ -57,11 +60,14 @@ analysis_reason analysis_reason_of_link(const char *kind);
 
 /* Load the lost messages of a node. Call this before analysis_last_lost. */
 void analysis_read_messages(analysis_evidence *e, int64_t mn_id);
-/* The last message of this kind whose loss may still have effects in this second; or NULL. */
+/* The last message of this kind whose loss may still have effects in this second; or NULL. A lost
+ * message of registration explains nothing once a later registration has succeeded. */
 const analysis_lost_message *analysis_last_lost(const analysis_evidence *e, bool resolves,
                                                 double second);
 bool analysis_was_refused(const analysis_evidence *e, const analysis_node_story *story,
                           double second);
+/* Was the node told to switch agents during this service? */
+bool analysis_was_told(const analysis_evidence *e, int64_t mn_id, const analysis_service *service);
 /* Returns the seconds between the node's departure from a cell and the loss of its packets in that
  * cell, or 0 if no visit to the cell is recorded. */
 double analysis_time_since_cell(const analysis_evidence *e, int64_t mn_id,

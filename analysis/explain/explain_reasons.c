@@ -206,6 +206,28 @@ static analysis_reason reason_of_handover(analysis_evidence *e, const analysis_n
     return ANALYSIS_REASON_HANDOVER;
 }
 
+/* What looks like a change of agent may be part of an outage that a failure has caused. A binding
+ * may also have ended without any switch, for example because it expired. */
+static analysis_reason confirm_change(const analysis_evidence *e, const analysis_node_story *story,
+                                      double second)
+{
+    if (analysis_is_in_failure_outage(e->outages, story->id, second))
+        return ANALYSIS_REASON_FAILURE;
+    bool was_overloaded = false;
+    for (guint i = 1; i <= story->services->len; i++) {
+        const analysis_service *before = g_ptr_array_index(story->services, i - 1);
+        const analysis_service *next = i < story->services->len
+            ? g_ptr_array_index(story->services, i) : NULL;
+        if (!before->ended || second + 1 <= before->to_s ||
+            (next && second >= next->from_s + INTERVAL_S))
+            continue;
+        if (next ? next->agent_id != before->agent_id : analysis_was_told(e, story->id, before))
+            return ANALYSIS_REASON_CHANGE;
+        was_overloaded = analysis_met_overload(e, before->agent_id, second);
+    }
+    return was_overloaded ? ANALYSIS_REASON_BACKLOG : ANALYSIS_REASON_OTHER;
+}
+
 analysis_reason analysis_explain_loss(analysis_evidence *e, const analysis_node_story *story,
                                       const analysis_loss_row *row)
 {
@@ -230,9 +252,8 @@ analysis_reason analysis_explain_loss(analysis_evidence *e, const analysis_node_
         return gap == ANALYSIS_REASON_LEFT ? gap : reason_of_handover(e, story, row);
     if (moving)
         return gap;
-    /* What looks like a change of agent may be part of an outage that a failure has caused. */
+    if (is_gone && gap == ANALYSIS_REASON_LEFT)
+        return gap;
     reason = reason_of_gap(e, story, row, gap);
-    return reason == ANALYSIS_REASON_CHANGE &&
-           analysis_is_in_failure_outage(e->outages, story->id, row->second)
-        ? ANALYSIS_REASON_FAILURE : reason;
+    return reason == ANALYSIS_REASON_CHANGE ? confirm_change(e, story, row->second) : reason;
 }

@@ -39,14 +39,17 @@ void analysis_read_setbacks(analysis_results *r, int64_t run_id, analysis_node_s
     /* The row `end` closes an attempt that lasts until the end of the run. */
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, story->id, NULL,
         "SELECT t_ns / 1e9, kind, id, (SELECT name FROM node WHERE run_id = ?1 AND node_id = id),"
-        " detail FROM (SELECT t_ns, kind, to_node_id AS id, detail FROM event WHERE run_id = ?1"
+        " detail, old FROM (SELECT t_ns, kind, to_node_id AS id, detail, from_node_id AS old"
+        "  FROM event WHERE run_id = ?1"
         "  AND mn_id = ?2 AND kind IN ('refused', 'timeout', 'registered', 'move', 'rehomed',"
         "   'mn-left', 'switch-ignored', 'redirect-ignored')"
         " UNION ALL SELECT t_ns, 'order', target_id, (SELECT name FROM node WHERE run_id = ?1"
-        "  AND node_id = ha_id) FROM decision WHERE run_id = ?1 AND mn_id = ?2 AND outcome = 'sent'"
-        " UNION ALL SELECT simulated_ns, 'end', NULL, NULL FROM run WHERE run_id = ?1)"
+        "  AND node_id = ha_id), NULL FROM decision WHERE run_id = ?1 AND mn_id = ?2"
+        "  AND outcome = 'sent'"
+        " UNION ALL SELECT simulated_ns, 'end', NULL, NULL, NULL FROM run WHERE run_id = ?1)"
         " ORDER BY t_ns");
     analysis_setback attempt = {0};
+    int64_t old_agent = -1;     /* the agent that the node left, if the last row was a switch */
     for (double previous_s = 0; analysis_row(r, s); previous_s = sqlite3_column_double(s, 0)) {
         const double t_s = sqlite3_column_double(s, 0);
         const char *kind = analysis_column(s, 1);
@@ -55,6 +58,11 @@ void analysis_read_setbacks(analysis_results *r, int64_t run_id, analysis_node_s
         const analysis_setback next = {
             .from_s = timed_out ? previous_s : t_s, .to_s = t_s,
             .agent_id = sqlite3_column_int64(s, 2), .agent = analysis_column(s, 3)};
+        /* After a switch the node deregisters from its old agent, which is no attempt. */
+        const bool deregisters = timed_out && next.agent_id == old_agent;
+        old_agent = strcmp(kind, "move") == 0 ? sqlite3_column_int64(s, 5) : -1;
+        if (deregisters)
+            continue;
         attempt.to_s = t_s;
         if (!attempt.agent || attempt.agent_id != next.agent_id || !(is_refused || timed_out)) {
             end_attempt(r, run_id, &attempt, story->setbacks);

@@ -56,21 +56,43 @@ static void add_other_failures(analysis_results *r, int64_t run_id,
         g_string_append(out, periods > MOST_NAMED ? " and later. " : ". ");
 }
 
+/* Append the agent's losses as all of `explain` counts them, and relate them to the number in the
+ * summary of `run`. */
+static void add_agent_losses(analysis_results *r, int64_t run_id, const analysis_agent_story *story,
+                             GString *out)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, 0, story->self->name,
+        "SELECT total(packets), total(packets * (cause = 'queue-full')) FROM application_loss"
+        " JOIN node USING (run_id, node_id) WHERE run_id = ?1 AND name = ?3");
+    if (!analysis_row(r, s))
+        return;
+    const double lost = sqlite3_column_double(s, 0), overflowed = sqlite3_column_double(s, 1);
+    g_string_append_printf(out, "In the whole run, %s lost %s application packet%s",
+                           story->self->name, lost > 0 ? analysis_format_count(lost) : "no",
+                           lost == 1 ? "" : "s");
+    if (overflowed > 0)
+        g_string_append_printf(out, ", %s at its full queue",
+                               overflowed < lost ? analysis_format_count(overflowed) : "all");
+    g_string_append(out, ". ");
+    g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
+    const analysis_sample dropped = analysis_agent_metric(r, &(analysis_runs){.ids = id},
+                                                          story->self->name, "dropped_packets");
+    if (dropped.n > 0 && dropped.mean != lost)
+        g_string_append_printf(out, "Its metric `dropped_packets` is %s: that excludes the "
+                               "warm-up, and includes signalling and packets addressed to other "
+                               "nodes. ", analysis_format_count(dropped.mean));
+}
+
 char *analysis_agent_whole_run(analysis_results *r, int64_t run_id,
                                const analysis_agent_story *story)
 {
     GString *out = g_string_new(NULL);
     add_overloads(r, run_id, story, out);
     add_other_failures(r, run_id, story, out);
-    g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
-    const analysis_sample lost = analysis_agent_metric(r, &(analysis_runs){.ids = id},
-                                                       story->self->name, "dropped_packets");
-    if (lost.n > 0)
-        g_string_append_printf(out, "After the warm-up, %s lost %s packet%s in all, signalling "
-                               "included. ", story->self->name, analysis_format_count(lost.mean),
-                               lost.mean == 1 ? "" : "s");
-    g_string_append_printf(out, "The following covers only the time from %s to %s; --at selects "
-                           "another.", analysis_time_text(story->clock_s, story->from_s, -1),
+    add_agent_losses(r, run_id, story, out);
+    g_string_append_printf(out, "The %s covers only the time from %s to %s; --at selects another.",
+                           story->failure ? "table below" : "following",
+                           analysis_time_text(story->clock_s, story->from_s, -1),
                            analysis_time_text(story->clock_s, story->to_s, -1));
     return g_string_free(out, FALSE);
 }

@@ -162,7 +162,9 @@ Test(analysis_explain, why_a_served_node_is_not_found)
         {"neighbour-advertisement", "queue-full", 54, ANALYSIS_REASON_SWALLOWED_ANSWER},
         {"neighbour-solicitation", "link-loss", 54, ANALYSIS_REASON_LOST_ANSWER},
         {"neighbour-advertisement", "queue-full", 20, ANALYSIS_REASON_OTHER},
-        {"binding-acknowledgement", "queue-full", 30, ANALYSIS_REASON_SWALLOWED_UPDATE},
+        {"binding-acknowledgement", "queue-full", 52, ANALYSIS_REASON_SWALLOWED_UPDATE},
+        /* The node has registered with ha1 since this message was lost. */
+        {"binding-acknowledgement", "queue-full", 30, ANALYSIS_REASON_OTHER},
     };
     put_run(CRASHED);
     g_autoptr(analysis_results) results = analysis_results_open("x.db", NULL);

@@ -18,5 +18,5 @@ void sim_explain_agents(const analysis_agent_story *story, GString *out);
 /* Print what happened in the ten seconds that contain at_s. json: as members of an object. */
 bool sim_explain_moment(analysis_results *results, int64_t run_id, const char *again, double at_s,
                         bool json, GString *out, GError **error);
-/* How to avoid losses on this occasion; NULL for ANALYSIS_OVERLOAD. */
-const char *sim_explain_advice(analysis_occasion occasion);
+/* Format a time for --at: "09:15:00" or "'120 s'". The text is kept until the program ends. */
+const char *sim_explain_at(double clock_s, double s);
