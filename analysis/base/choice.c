@@ -7,6 +7,13 @@
 #include "analysis/base/programs.h"
 #include "analysis/base/versions.h"
 
+/* How a setup differs from a chosen one. All texts are interned. */
+typedef struct difference {
+    const char *subject;        /* a key, or the header of a section that only one setup has */
+    const char *value, *chosen; /* of the key; NULL if a setup lacks it, "" for a section */
+    const char *id;             /* the same for differences that only `value` tells apart */
+} difference;
+
 /* What runs of one configuration, policy and code version share. */
 typedef struct setup {
     const char *scenario, *policy, *code;
@@ -15,6 +22,8 @@ typedef struct setup {
     GPtrArray *keys, *values;
     GPtrArray *swept;           /* keys that may differ within a set of runs that belong together */
     const char *hash;           /* of `keys` and `values` */
+    const char *why;            /* why all its runs are left out, as in `candidate`; or NULL */
+    GArray *differences;        /* difference; empty unless they are that reason */
     bool whole;                 /* has a complete run */
     bool seen, fits;            /* seen: in a set that was tried; fits: in the chosen set */
 } setup;
@@ -24,10 +33,9 @@ typedef struct candidate {
     setup *of;
     const char *status, *fingerprint;
     const char *replication;    /* ANALYSIS_REPLICATION */
-    /* Why the run is left out; "": users are not told; NULL: it is kept. */
+    /* Why the run is left out; "": users are not told; NULL: it is kept. If its setup has
+     * differences, this is the id of one of them. */
     const char *why;
-    /* if `why` is a key: its value in this run, and in the chosen ones */
-    const char *value, *chosen;
 } candidate;
 
 typedef struct chooser {
@@ -44,6 +52,7 @@ static void setup_free(gpointer p)
     g_ptr_array_unref(s->keys);
     g_ptr_array_unref(s->values);
     g_ptr_array_unref(s->swept);
+    g_array_unref(s->differences);
     g_free(s);
 }
 
@@ -68,7 +77,8 @@ static setup *setup_new(chooser *c, sqlite3_stmt *run)
     setup *s = g_new0(setup, 1);
     *s = (setup){.scenario = analysis_column(run, 1), .policy = analysis_column(run, 2),
                  .code = analysis_column(run, 3), .keys = g_ptr_array_new(),
-                 .values = g_ptr_array_new(), .swept = g_ptr_array_new()};
+                 .values = g_ptr_array_new(), .swept = g_ptr_array_new(),
+                 .differences = g_array_new(FALSE, FALSE, sizeof(difference))};
     setup_read_keys(s, c->r, sqlite3_column_int64(run, 0));
     if (c->o->varied)
         g_ptr_array_add(s->swept, (gpointer)g_intern_string(c->o->varied));
@@ -158,11 +168,12 @@ static bool is_of_policy(const char *key)
     return g_str_has_prefix(key, "policy.") || g_str_has_prefix(key, "system.");
 }
 
-/* A key that differs although no sweep varies it, or NULL. of_world: ignore [policy] and
- * [system]. */
-static const char *setup_difference(const setup *a, const setup *b, bool of_world)
+/* The first keys, up to `most`, that differ although no sweep varies them. of_world: ignore
+ * [policy] and [system]. */
+static GPtrArray *differing_keys(const setup *a, const setup *b, bool of_world, guint most)
 {
-    for (guint i = 0, k = 0; i < a->keys->len || k < b->keys->len;) {
+    GPtrArray *keys = g_ptr_array_new();
+    for (guint i = 0, k = 0; keys->len < most && (i < a->keys->len || k < b->keys->len);) {
         const char *x = i < a->keys->len ? a->keys->pdata[i] : NULL;
         const char *y = k < b->keys->len ? b->keys->pdata[k] : NULL;
         int order = x == y ? 0 : !x ? 1 : !y ? -1 : strcmp(x, y);
@@ -176,14 +187,17 @@ static const char *setup_difference(const setup *a, const setup *b, bool of_worl
         bool varied = order == 0 ? setup_varies(a, key, false) && setup_varies(b, key, false)
                                  : setup_varies(a, key, true) || setup_varies(b, key, true);
         if (!varied)
-            return key;
+            g_ptr_array_add(keys, (gpointer)key);
     }
-    return NULL;
+    return keys;
 }
 
 static bool setups_alike(const setup *a, const setup *b)
 {
-    return a->code == b->code && a->scenario == b->scenario && !setup_difference(a, b, true);
+    if (a->code != b->code || a->scenario != b->scenario)
+        return false;
+    g_autoptr(GPtrArray) keys = differing_keys(a, b, true, 1);
+    return keys->len == 0;
 }
 
 /* Setups that differ from `first` by policy and sweep alone. A run may be a point of two sweeps, so
@@ -266,14 +280,6 @@ static const setup *choose_set(const chooser *c, bool *compares)
     return best;
 }
 
-/* key NULL: keep the run. */
-static void leave_out_by_key(candidate *x, const setup *chosen, const char *key)
-{
-    x->why = key;
-    x->value = key ? setup_value(x->of, key) : NULL;
-    x->chosen = key ? setup_value(chosen, key) : NULL;
-}
-
 /* If a point of the chosen sweep has this value, it is not the reason to leave out a run. */
 static bool is_chosen_value(const chooser *c, const char *key, const char *value)
 {
@@ -283,25 +289,92 @@ static bool is_chosen_value(const chooser *c, const char *key, const char *value
     return false;
 }
 
-/* newest: last setup of each policy, which displaces earlier ones. */
-static void leave_out_other(const chooser *c, candidate *x, const setup *chosen, GHashTable *newest)
+static bool has_section_of(const setup *s, const char *key)
 {
-    const setup *s = x->of, *last = g_hash_table_lookup(newest, s->policy);
+    ANALYSIS_EACH(const char, own, s->keys)
+        if (same_group(own, key))
+            return true;
+    return false;
+}
+
+static difference difference_in(const char *subject, const char *value, const char *chosen)
+{
+    g_autofree char *id = g_strjoin("\n", value ? "set" : "unset", subject, chosen, NULL);
+    return (difference){g_intern_string(subject), value, chosen, g_intern_string(id)};
+}
+
+/* The setup's difference with the id of `like`, or NULL. */
+static const difference *find_difference(const setup *s, const difference *like)
+{
+    ANALYSIS_EACH_IN(const difference, d, s->differences)
+        if (d->id == like->id)
+            return d;
+    return NULL;
+}
+
+/* The keys of a section that only one setup has are one difference. Their values would mislead,
+ * since they may well be those that the other setup has by default. */
+static void add_unmatched_key(setup *s, const setup *chosen, const char *key)
+{
+    difference d = difference_in(key, setup_value(s, key), setup_value(chosen, key));
+    if (!has_section_of(d.value ? chosen : s, key)) {
+        g_autofree char *header = g_strdup_printf("[%.*s]", (int)(analysis_key_name(key) - key),
+                                                  key);
+        d = difference_in(header, d.value ? "" : NULL, d.value ? NULL : "");
+    }
+    if (!find_difference(s, &d))
+        g_array_append_val(s->differences, d);
+}
+
+/* Record these keys as the setup's differences, first those that both setups have. */
+static void note_differences(const chooser *c, setup *s, const setup *chosen, const GPtrArray *keys)
+{
+    ANALYSIS_EACH(const char, key, keys) {
+        const difference d = difference_in(key, setup_value(s, key), setup_value(chosen, key));
+        if (d.value && d.chosen && (s->fits || !is_chosen_value(c, key, d.value)))
+            g_array_append_val(s->differences, d);
+    }
+    ANALYSIS_EACH(const char, key, keys)
+        if (!setup_value(s, key) || !setup_value(chosen, key))
+            add_unmatched_key(s, chosen, key);
+}
+
+/* NULL if the setup is kept, or if its differences are the reason. newest: last setup of each
+ * policy, which displaces earlier ones. */
+static const char *why_left_out(const chooser *c, setup *s, const setup *chosen, GHashTable *newest)
+{
     if (s->scenario != chosen->scenario) {
         g_autofree char *text = g_strdup_printf("scenario `%s`", s->scenario);
-        x->why = g_intern_string(text);
-    } else if (s->code != chosen->code) {
-        x->why = "another version of the program";
-    } else if (s->fits) {
-        last = last ? last : s;
-        leave_out_by_key(x, last, setup_difference(s, last, false));
-    } else {
-        const char *key = setup_difference(s, chosen, true);
-        if (key && is_chosen_value(c, key, setup_value(s, key)))
-            x->why = "not part of this sweep";
-        else
-            leave_out_by_key(x, chosen, key);
-        x->why = x->why ? x->why : "another sweep";
+        return g_intern_string(text);
+    }
+    if (s->code != chosen->code)
+        return "another version of the program";
+    const setup *last = g_hash_table_lookup(newest, s->policy);
+    const setup *other = !s->fits ? chosen : last ? last : s;
+    g_autoptr(GPtrArray) keys = differing_keys(s, other, !s->fits, G_MAXUINT);
+    note_differences(c, s, other, keys);
+    if (s->fits || s->differences->len > 0)
+        return NULL;
+    return keys->len > 0 ? "not part of this sweep" : "another sweep";
+}
+
+/* Leave out each setup for the difference that it shares with most others, so that the runs of one
+ * experiment are named together. */
+static void leave_out_different(const chooser *c)
+{
+    g_autoptr(GHashTable) counts = g_hash_table_new(NULL, NULL);
+    ANALYSIS_EACH(const setup, s, c->setups)
+        ANALYSIS_EACH_IN(const difference, d, s->differences) {
+            const guint n = GPOINTER_TO_UINT(g_hash_table_lookup(counts, d->id));
+            g_hash_table_insert(counts, (gpointer)d->id, GUINT_TO_POINTER(n + 1));
+        }
+    ANALYSIS_EACH(setup, s, c->setups) {
+        guint most = 0;
+        ANALYSIS_EACH_IN(const difference, d, s->differences) {
+            const guint n = GPOINTER_TO_UINT(g_hash_table_lookup(counts, d->id));
+            s->why = n > most ? d->id : s->why;
+            most = MAX(most, n);
+        }
     }
 }
 
@@ -369,8 +442,11 @@ static bool leave_out_others(const chooser *c)
     ANALYSIS_EACH(const candidate, x, c->runs)
         if (x->of->fits && is_whole(x))
             g_hash_table_insert(newest, (gpointer)x->of->policy, (gpointer)x->of);
+    ANALYSIS_EACH(setup, s, c->setups)
+        s->why = why_left_out(c, s, chosen, newest);
+    leave_out_different(c);
     ANALYSIS_EACH(candidate, x, c->runs)
-        leave_out_other(c, x, chosen, newest);
+        x->why = x->of->why;
     leave_out_series(c);
     leave_out_files(c);
     leave_out_repeated(c);
@@ -399,20 +475,57 @@ static char *runs_of_reason(const chooser *c, const char *why, guint *n)
     return g_strdup_printf("run%s %s", *n == 1 ? "" : "s", list->str);
 }
 
-/* "scenario.duration is `30 s` or `1 min`, not `1 h`". */
-static void put_reason(const chooser *c, const candidate *last, GString *out)
+/* The values with which the setups that are left out for a reason have this difference. NULL if
+ * one of them does not have it. */
+static GPtrArray *values_of_difference(const chooser *c, const char *why, const difference *like)
+{
+    g_autoptr(GPtrArray) values = g_ptr_array_new();
+    ANALYSIS_EACH(const setup, s, c->setups) {
+        const difference *d = s->why == why ? find_difference(s, like) : NULL;
+        if (s->why == why && !d)
+            return NULL;
+        if (d && d->value && !g_ptr_array_find(values, d->value, NULL))
+            g_ptr_array_add(values, (gpointer)d->value);
+    }
+    return g_steal_pointer(&values);
+}
+
+/* "scenario.duration is `30 s` or `1 min`, not `1 h`", or "without [failure f]". */
+static void put_key_difference(const difference *d, const GPtrArray *values, GString *out)
 {
     enum { MOST = 3 };
-    g_autoptr(GPtrArray) values = g_ptr_array_new();
-    ANALYSIS_EACH(const candidate, x, c->runs)
-        if (x->why == last->why && x->value && !g_ptr_array_find(values, x->value, NULL))
-            g_ptr_array_add(values, (gpointer)x->value);
-    g_string_append(out, last->why);
+    if (*d->subject == '[') {
+        g_string_append_printf(out, "%s %s", d->value ? "with" : "without", d->subject);
+        return;
+    }
+    g_string_append(out, d->subject);
     for (guint i = 0; i < MIN(values->len, MOST); i++)
         g_string_append_printf(out, "%s`%s`", i > 0 ? " or " : " is ", (char *)values->pdata[i]);
     g_string_append(out, values->len > MOST ? " or others" : "");
-    if (last->chosen)
-        g_string_append_printf(out, values->len > 0 ? ", not `%s`" : " is not `%s`", last->chosen);
+    if (!d->value)
+        g_string_append(out, " is not set");
+    else if (d->chosen)
+        g_string_append_printf(out, ", not `%s`", d->chosen);
+    else
+        g_string_append(out, ", which the other runs do not set");
+}
+
+/* Name the first differences that all runs with this reason have, and say if there are more. */
+static void put_reason(const chooser *c, const candidate *last, GString *out)
+{
+    enum { MOST = 3 };
+    guint named = 0;
+    ANALYSIS_EACH_IN(const difference, d, last->of->differences) {
+        g_autoptr(GPtrArray) values = named < MOST ? values_of_difference(c, last->why, d) : NULL;
+        if (!values)
+            continue;
+        g_string_append(out, named++ > 0 ? "; " : "");
+        put_key_difference(d, values, out);
+    }
+    bool has_more = false;
+    ANALYSIS_EACH(const setup, s, c->setups)
+        has_more = has_more || (s->why == last->why && s->differences->len > named);
+    g_string_append(out, named == 0 ? last->why : has_more ? "; among other differences" : "");
 }
 
 static char *left_out_text(const chooser *c)

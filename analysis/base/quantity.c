@@ -27,7 +27,7 @@ bool analysis_quantity(const char *text, double *value, const char **unit)
     return true;
 }
 
-char *analysis_key_words(const char *key)
+const char *analysis_key_title(const char *key)
 {
     static const struct { const char *key, *words; } usual[] = {
         {"traffic.load", "offered load"}, {"traffic.node-rate", "rate per node"},
@@ -39,6 +39,12 @@ char *analysis_key_words(const char *key)
     };
     for (size_t i = 0; i < G_N_ELEMENTS(usual); i++)
         if (strcmp(key, usual[i].key) == 0)
-            return g_strdup(usual[i].words);
-    return g_strdelimit(g_strdup(key), ".-", ' ');
+            return usual[i].words;
+    return key;
+}
+
+char *analysis_key_words(const char *key)
+{
+    const char *title = analysis_key_title(key);
+    return title == key ? g_strdelimit(g_strdup(key), ".-", ' ') : g_strdup(title);
 }

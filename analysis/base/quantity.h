@@ -9,5 +9,7 @@
  * converted, "" if there is none. False if the text is no number with a known unit. */
 bool analysis_quantity(const char *text, double *value, const char **unit);
 
+/* Name of a scenario key for sentences: "offered load" for "traffic.load", or else `key` itself. */
+const char *analysis_key_title(const char *key);
 /* Name of a scenario key for axes and tables: "offered load" for "traffic.load". g_free. */
 char *analysis_key_words(const char *key);

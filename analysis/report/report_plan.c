@@ -97,11 +97,11 @@ static gboolean spell_requirement(const GMatchInfo *match, GString *out, gpointe
 
 static char *question_in_words(const char *question, const char *key)
 {
-    g_autofree char *words = analysis_key_words(key);
+    const char *title = analysis_key_title(key);
     g_autoptr(GString) text = g_string_new(question);
     g_autoptr(GRegex) requirement = g_regex_new("([\\w@-]+) *([<>]=?) *", 0, 0, NULL);
     if (*key)
-        g_string_replace(text, key, words, 1);
+        g_string_replace(text, key, title == key ? analysis_print("value of %s", key) : title, 1);
     char *spelt = g_regex_replace_eval(requirement, text->str, -1, 0, 0, spell_requirement, NULL,
                                        NULL);
     return spelt ? spelt : g_strdup(text->str);
@@ -133,6 +133,7 @@ static void put_plan_answer(analysis_page *page, bool with_details)
                       plain, question);
     put_plan_sentences(page, with_details ? "'answer', 'detail'" : "'answer'");
     put_plan_sentences(page, "'warning', 'headroom'");
+    analysis_report_policy_note(page);
     if (analysis_any(page->results, "SELECT 1 FROM plan_text WHERE text LIKE '%%probably%%'"))
         analysis_page_put(page, "<p class=\"dim\"><q>Probably</q>: not significant at 95 %% "
                           "confidence; more replications could change this.</p>\n");
