@@ -77,18 +77,20 @@ static void put_value_axis(analysis_plot *p, const plan_chart *c)
     const double low = value_position(c, c->values->pdata[0]);
     const double high = value_position(c, c->values->pdata[c->values->len - 1]);
     const double span = high > low ? high - low : fmax(fabs(high), 1);
-    g_autofree char *label = analysis_plot_quote(c->key_words);
-    analysis_plot_add(p, "set xlabel %s noenhanced; set xrange [%.9g:%.9g]", label,
-                      low - 0.08 * span, high + 0.08 * span);
+    const double air = 0.08 * span, pixel = (span + 2 * air) / (p->panel.right - p->panel.left);
+    analysis_plot_add(p, "set xrange [%.9g:%.9g]", low - air, high + air);
+    analysis_plot_x_label(p, c->key_words);
     g_string_append(p->script, "set xtics (");
     double free_from = -INFINITY;
     ANALYSIS_EACH(const char, value, c->values) {
         const double at = value_position(c, value);
         g_autofree char *tic = analysis_plot_quote_tic(value);
-        if (at < free_from)
+        const double half = pixel * (analysis_plot_text_width(p, value, ANALYSIS_NORMAL_FONT) +
+                                     ANALYSIS_MARGIN) / 2;
+        if (at - half < free_from)
             continue;
         g_string_append_printf(p->script, "%s%s %.9g", isinf(free_from) ? "" : ", ", tic, at);
-        free_from = at + span * 0.016 * (double)(strlen(value) + 1);
+        free_from = at + half;
     }
     g_string_append(p->script, ") noenhanced\n");
 }
@@ -125,8 +127,8 @@ static void put_policy_block(analysis_plot *p, plan_chart *c, const char *policy
     }
 }
 
-/* The axis of the metric. Values far beyond the limit would squeeze those near it, so they are left
- * outside. */
+/* The panel, with the axis of the metric. Values far beyond the limit would squeeze those near it,
+ * so they are left outside. */
 static void put_metric_axis(analysis_plot *p, const plan_chart *c, const char *label)
 {
     enum { FARTHEST = 15 };             /* times the limit */
@@ -138,9 +140,9 @@ static void put_metric_axis(analysis_plot *p, const plan_chart *c, const char *l
             least = fmin(least, c->factor * y.mean);
     }
     top = fmin(top, fmax(FARTHEST * limit, 1.5 * least));
-    g_autofree char *quoted = analysis_plot_quote(label);
-    analysis_plot_add(p, "set ylabel %s noenhanced; set clip two; set yrange [%.9g:%.9g]", quoted,
-                      -0.04 * top, analysis_plot_top(top));
+    analysis_plot_labelled_panel(p, ANALYSIS_WHOLE_WIDTH, 230, label, analysis_plot_tic_room(top));
+    analysis_plot_linear(p, 'y', -0.04 * top, analysis_plot_top(top), 0);
+    analysis_plot_add(p, "set clip two");
     analysis_plot_note(p, "%s over replications%s. Dashed line: the requirement. Ring: the "
                        "answer%s",
                        c->year > 0 ? analysis_print("Year %d: means", c->year) : "Means",
@@ -148,15 +150,14 @@ static void put_metric_axis(analysis_plot *p, const plan_chart *c, const char *l
                        c->has_crashes ? ". Solid: after a crash. Dotted: planned outage" : "");
 }
 
-/* title: quoted, or NULL for none. */
 static void put_plan_line(analysis_plot *p, guint block, guint policy, const char *colour,
-                          bool is_dotted, const char *title)
+                          bool is_dotted, bool is_in_legend)
 {
     g_string_append_printf(p->script, "%s index %u using 1:2 with linespoints %s pt %d lc rgb '%s' "
-                           "%s%s noenhanced, \\\n     ", p->file, block,
+                           "%s, \\\n     ", p->file, block,
                            is_dotted ? "dt 3 lw 1.5 ps 0.5" : "lw 2 ps 0.9",
-                           analysis_plot_point((int)policy), colour, title ? "title " : "title ''",
-                           title ? title : "");
+                           analysis_plot_point((int)policy), colour,
+                           is_in_legend ? analysis_plot_title(p, policy) : "notitle");
     g_string_append_printf(p->script, "%s index %u using 1:3:(0):($4 - $3) with "
                            ANALYSIS_PLOT_WHISKER " lc rgb '%s' notitle, \\\n     ", p->file, block,
                            colour);
@@ -170,11 +171,10 @@ static void put_plan_lines(analysis_plot *p, const plan_chart *c)
     for (guint i = 0, block = 0; i < c->policies->len; i++) {
         const char *policy = c->policies->pdata[i];
         const char *colour = analysis_plot_policy_colour(p, policy);
-        g_autofree char *name = analysis_plot_quote(policy);
         const bool crashes = has_crash_points(c, policy);
-        put_plan_line(p, block++, i, colour, c->has_crashes, crashes ? NULL : name);
+        put_plan_line(p, block++, i, colour, c->has_crashes, !crashes);
         if (crashes)
-            put_plan_line(p, block++, i, colour, false, name);
+            put_plan_line(p, block++, i, colour, false, true);
     }
     g_string_append_printf(p->script, "%.9g with lines dt 2 lw 1.5 lc rgb '#555555' notitle\n",
                            c->factor * c->requirement->value);
@@ -192,9 +192,8 @@ static void draw_plan_chart(analysis_plot *p, plan_chart *c)
             put_policy_block(p, c, policy, true);
     }
     analysis_plot_legend(p, (char *const *)c->policies->pdata, (int)c->policies->len);
-    analysis_plot_panel(p, p->left, p->width - 20, p->top, 230);
-    put_value_axis(p, c);
     put_metric_axis(p, c, label);
+    put_value_axis(p, c);
     put_plan_lines(p, c);
 }
 

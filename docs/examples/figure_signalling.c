@@ -27,17 +27,15 @@ static void draw(analysis_plot *p)
         return;
     }
     analysis_plot_legend(p, p->labels, (int)n);
-    analysis_plot_panel(p, 92, p->width - 20, p->top, 300);
+    analysis_plot_labelled_panel(p, ANALYSIS_WHOLE_WIDTH, 300, "signalling, kB per node-hour",
+                                 analysis_plot_tic_room(most));
     analysis_plot_range(p, 'y', most);
     analysis_plot_add(p, "set xrange [-1:%u]; unset xtics; set boxwidth 0.8", n);
-    analysis_plot_add(p, "set ylabel 'signalling, kB per node-hour'");
     g_string_append(p->script, "plot ");
-    for (guint g = 0; g < n; g++) {
-        g_autofree char *label = analysis_plot_quote(p->labels[g]);
-        g_string_append_printf(p->script, "%s index %u with boxes fs solid 1 lc rgb '%s' "
-                               "title %s noenhanced%s", p->file, g,
-                               analysis_plot_series(p, g)->colour, label, g + 1 < n ? ", " : "\n");
-    }
+    for (guint g = 0; g < n; g++)
+        g_string_append_printf(p->script, "%s index %u with boxes fs solid 1 lc rgb '%s' %s%s",
+                               p->file, g, analysis_plot_series(p, g)->colour,
+                               analysis_plot_title(p, g), g + 1 < n ? ", " : "\n");
 }
 
 const analysis_figure analysis_figure_signalling = {

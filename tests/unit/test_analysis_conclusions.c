@@ -308,7 +308,7 @@ Test(analysis_conclusions, a_dead_agent_is_neither_loaded_nor_idle)
     static const char *const pairs[][2] = {{"queue", "nodes"}, {"failure-queue", "failure-nodes"}};
     for (size_t i = 0; i < G_N_ELEMENTS(pairs); i++) {
         g_autoptr(analysis_drawing) queue = figure(pairs[i][0]), nodes = figure(pairs[i][1]);
-        SAYS(queue->script, "'ha1'.*\nset label 4 'failed'.*\nset arrow 100 from 40,");
+        SAYS(queue->script, "'ha1'.*\nset label 'failed'.*\nset arrow 100 from 40,");
         SAYS(nodes->script, "title 'ha1 \\(fails\\)'");
         SAYS(nodes->data, "^39 60\n40 60\n40 NaN$");
     }
@@ -323,7 +323,7 @@ Test(analysis_conclusions, an_agent_that_has_not_joined_is_not_idle)
     g_autoptr(analysis_drawing) d = figure("load-distribution"), queue = figure("queue");
     PLOTS(d, 0, 3, MEAN, 76);
     PLOTS(d, 0, 3, IN_SERVICE, 0.5);
-    SAYS(queue->script, "'ha2'.*\nset label 4 'not joined'");
+    SAYS(queue->script, "'ha2'.*\nset label 'not joined'");
     g_autoptr(analysis_drawing) loads = figure("loads");
     SAYS(loads->data, "out of service\n.*\n0 60 2$");
 }
@@ -384,7 +384,7 @@ Test(analysis_conclusions, older_runs_do_not_pass_off_what_they_lack)
     SAYS(d->data, "last known agent ha0\n.*\n0 0 ");
     SAYS(loads->script, "agent-seconds overloaded: 23");
     g_autoptr(analysis_drawing) nodes = figure("nodes");    /* 304 "nodes" of 100 */
-    SAYS(nodes->script, "set ylabel 'bindings'");
+    SAYS(nodes->script, "'bindings' .* rotate");
     g_autofree char *text = tables();
     SAYS(text, "Each agent: bindings, stale ones included");
 }
@@ -485,6 +485,9 @@ static void put_sweep(void)
     change_file("INSERT INTO sweep_point (run_id, key, value) SELECT * FROM run_param"
                 " WHERE key = 'traffic.load';"
                 "INSERT INTO application_loss SELECT run_id, 0, 'queue-full', 1, 1 FROM run;"
+                "INSERT INTO failure (run_id, failure, name, node_id, kind, began_ns, nodes_bound,"
+                " nodes_hit, nodes_unhurt) SELECT run_id, 1, 'a', 0, 'crash', 1e11, 1, 1, 0"
+                " FROM run;"
                 "INSERT INTO outage SELECT run_id, 1, 9, 'up', 0, 2000000000, 0 FROM run;"
                 "INSERT INTO decision SELECT run_id, 1, 0, 9, 'quota', 0, 9, 1, 0, 6, 1000, 'sent'"
                 " FROM run;"
@@ -531,7 +534,7 @@ Test(analysis_conclusions, losses_in_the_warm_up_are_told_from_measured_ones)
     change_file("INSERT INTO application_loss VALUES (1, 0, 'queue-full', 188, 1);"
                 "INSERT INTO metric VALUES (1, NULL, 'lost_packets', 8, 'packets')");
     g_autoptr(analysis_drawing) d = figure("loss");
-    SAYS(d->script, "'total after warm-up' 0, 'agent queue full' 1");
+    SAYS(d->script, "'total after warm-up'.*\n.*'agent queue full'");
     SAYS(d->script, "by cause, warm-up included");
     PLOTS(d, 0, 0, 1, 8);
     PLOTS(d, 0, 1, 1, 188);
@@ -553,6 +556,9 @@ Test(analysis_conclusions, means_and_pooled_distributions_have_their_known_value
                 " ('loss_ratio@a'), ('peak_queue_packets'), ('signalling_bytes_per_mn_hour'));"
                 "INSERT INTO histogram SELECT run_id, NULL, column1, x, x, 1 FROM v,"
                 " (VALUES ('delay'), ('download_time'));"
+                "INSERT INTO failure (run_id, failure, name, node_id, kind, began_ns, nodes_bound,"
+                " nodes_hit, nodes_unhurt) SELECT run_id, 1, 'a', 0, 'crash', 1e11, 1, 1, 0"
+                " FROM run;"
                 "INSERT INTO outage SELECT run_id, 1, 9, 'up', 0, x * 1000000000, 0 FROM v;"
                 "INSERT INTO decision SELECT run_id, 1, 0, 9, 'quota', 0, 9, 1, 0, 6,"
                 " x * 1000000000, 'sent' FROM v");

@@ -1,0 +1,71 @@
+/* Legends. Each entry is placed on its own, because gnuplot's layout of a key guesses the width of
+ * text and cannot wrap it. See plot_layout.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/figures/plot_draw.h"
+
+/* In pixels. gnuplot scales the first two by its estimate of a character's width, which depends on
+ * the format; these are upper bounds. */
+enum { SAMPLE = 44, TEXT_GAP = 12, COLUMN_GAP = 8, ROW_GAP = 2, ROOM_BELOW = 12 };
+
+/* Tags of gnuplot's labels from this one on continue the entries that have several lines. */
+enum { FIRST_TAG = 1500 };
+
+/* Place an entry whose sample ends at x, and return its height. tag: the next free one. */
+static int place_entry(analysis_plot *p, const char *label, int x, int length, int *tag)
+{
+    g_autoptr(GPtrArray) lines = analysis_plot_wrap(p, label, ANALYSIS_NORMAL_FONT, length);
+    for (guint i = 0; i < lines->len; i++) {
+        g_autofree char *text = analysis_plot_quote(lines->pdata[i]);
+        g_autofree char *place = g_strdup_printf("at screen %d. / W, screen 1 - %d. / H", x,
+                                                 p->top + ANALYSIS_LINE * (2 * (int)i + 1) / 2);
+        if (i == 0)
+            g_ptr_array_add(p->titles, g_strdup_printf("title %s %s noenhanced", text, place));
+        else        /* The text of a title begins one character after its place. */
+            g_string_append_printf(p->texts, "set label %d %s noenhanced %s left offset 1,0\n",
+                                   (*tag)++, text, place);
+    }
+    return ANALYSIS_LINE * (int)lines->len + ROW_GAP;
+}
+
+void analysis_plot_legend(analysis_plot *p, char *const *labels, int n)
+{
+    const int room = p->width - ANALYSIS_MARGIN;
+    int longest = 0, tag = FIRST_TAG;
+    for (int i = 0; i < n; i++)
+        longest = MAX(longest, analysis_plot_text_width(p, labels[i], ANALYSIS_NORMAL_FONT));
+    const int column = MIN(SAMPLE + TEXT_GAP + longest + COLUMN_GAP, room);
+    const int columns = CLAMP(room / column, 1, MAX(n, 1));
+    const int left = MIN(p->left, p->width - columns * column);
+    analysis_plot_add(p, "set key at screen %d. / W, screen 1 - %d. / H top left horizontal "
+                         "maxcols %d Left reverse samplen 3", left, p->top, columns);
+    for (int first = 0; first < n; first += columns) {
+        int height = 0;
+        for (int i = first; i < MIN(first + columns, n); i++) {
+            const int own = place_entry(p, labels[i], left + (i - first) * column + SAMPLE,
+                                        column - SAMPLE - TEXT_GAP - COLUMN_GAP, &tag);
+            height = MAX(height, own);
+        }
+        p->top += height;
+    }
+    p->top += ROOM_BELOW;
+}
+
+const char *analysis_plot_title(const analysis_plot *p, guint i)
+{
+    g_assert(i < p->titles->len);
+    return p->titles->pdata[i];
+}
+
+void analysis_plot_legend_panel(analysis_plot *p, char *const *labels, const char *const *styles,
+                                int n)
+{
+    analysis_plot_legend(p, labels, n);
+    analysis_plot_panel(p, 1, p->width - 1, 0, p->top);
+    analysis_plot_add(p, "unset border; unset xtics; unset ytics");
+    g_string_append(p->script, "plot [0:1] [0:1] ");
+    for (int i = 0; i < n; i++)
+        g_string_append_printf(p->script, "2 with %s %s%s", styles[i],
+                               analysis_plot_title(p, (guint)i), i + 1 < n ? ", \\\n     " : "\n");
+    analysis_plot_add(p, "unset key; set border 3");
+    analysis_plot_add(p, "set xtics nomirror out; set ytics nomirror out");
+}
