@@ -11,7 +11,7 @@
  * full. A key that is missing here is merely stated twice. */
 #define DESCRIBED_KEYS \
     "^(record\\.(?!sample$|bound-interval$).*|policy\\.name|mobility\\.model" \
-    "|scenario\\.(name|replications|seed|duration|warm-up|clock-start|fuse)" \
+    "|scenario\\.(name|replications|(traffic-|decision-)?seed|duration|warm-up|clock-start|fuse)" \
     "|home-agents\\.(count|names)|home-agent .*\\.(down|join|fail|failure|recover)" \
     "|(home-agents|home-agent .*|site .*)\\.(capacity|capacity-packets|per-packet|max-bindings)" \
     "|(home-agents\\.|home-agent .*\\.|site .*\\.agent-)queue-limit(-bytes)?|site .*\\.agents" \
@@ -185,6 +185,15 @@ static void add_setting(GPtrArray *all, GHashTable *known, setting found, const 
         g_ptr_array_add(s->policies, (gpointer)policy);
 }
 
+/* A varied key may be a pattern, such as `nodes *.count`. */
+static bool is_varied_key(const GPtrArray *varied, const char *key)
+{
+    ANALYSIS_EACH(const char, pattern, varied)
+        if (g_pattern_match_simple(pattern, key))
+            return true;
+    return false;
+}
+
 GPtrArray *analysis_report_settings(const analysis_page *page)
 {
     GPtrArray *all = g_ptr_array_new_with_free_func(setting_free);
@@ -200,7 +209,7 @@ GPtrArray *analysis_report_settings(const analysis_page *page)
         const char *key = analysis_column(s, 0), *value = analysis_column(s, 1);
         const char *policy = analysis_column(s, 2);
         if (!key || !value || !policy || g_regex_match(described, key, 0, NULL) ||
-            is_in_label(key, value, policy) || g_ptr_array_find(varied, key, NULL))
+            is_in_label(key, value, policy) || is_varied_key(varied, key))
             continue;
         g_autofree char *usual = defaults.of && !g_regex_match(defining, key, 0, NULL)
             ? defaults.of(page->results, sqlite3_column_int64(s, 3), key) : NULL;
@@ -331,7 +340,7 @@ void analysis_report_other_settings(analysis_page *page)
         analysis_page_put(page, ". ");
     }
     ANALYSIS_EACH(const char, kind, numerous)
-        analysis_page_put(page, "The configuration has the settings of %u <code>[%s]</code> "
-                          "sections. ", count_sections(all, kind), kind);
+        analysis_page_put(page, "The settings of %u <code>[%s]</code> sections are given in the "
+                          "full configuration. ", count_sections(all, kind), kind);
     put_defaults_sentence(page);
 }
