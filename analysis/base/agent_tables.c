@@ -116,6 +116,25 @@ static int by_line_score(gconstpointer a, gconstpointer b)
                                 : by_line_place(a, b);
 }
 
+/* The line, from index `first` on, that has the lowest value under any policy. */
+static agent_line *lowest_line(const agent_view *v, analysis_ranked q, const GPtrArray *lines,
+                               guint first)
+{
+    agent_line *lowest = lines->pdata[first];
+    double least = INFINITY;
+    for (guint k = first; k < lines->len; k++) {
+        agent_line *line = lines->pdata[k];
+        for (guint i = 0; i < v->n; i++) {
+            const analysis_sample *value = line->ranks[i] ? &line->ranks[i]->values[q] : NULL;
+            if (value && value->n > 0 && value->mean <= least) {
+                least = value->mean;
+                lowest = line;
+            }
+        }
+    }
+    return lowest;
+}
+
 /* Of too many lines, the highest ones are kept. Ranks also keep the lowest that has a value, to
  * show the spread. */
 static GPtrArray *choose_lines(const agent_view *v, analysis_ranked q, guint most)
@@ -134,7 +153,7 @@ static GPtrArray *choose_lines(const agent_view *v, analysis_ranked q, guint mos
         return lines;
     g_ptr_array_sort(lines, by_line_score);
     if (!v->by_name && valued > most)
-        lines->pdata[most - 1] = lines->pdata[valued - 1];
+        lines->pdata[most - 1] = lowest_line(v, q, lines, most - 1);
     g_ptr_array_set_size(lines, (int)most);
     if (!v->by_name)
         g_ptr_array_sort(lines, by_line_place);

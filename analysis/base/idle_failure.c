@@ -57,15 +57,20 @@ const char *analysis_idle_failure_note(analysis_results *r, const char *all_ids,
         "  GROUP BY run_id, began_ns) GROUP BY agents HAVING sum(idle) > 0 ORDER BY 2", run_ids);
     g_autoptr(GString) agents = g_string_new(NULL);
     int64_t first_ns = 0;
+    bool is_always = false;     /* some agent was idle whenever it failed */
     while (analysis_row(r, s)) {
         const int idle = sqlite3_column_int(s, 2), all = sqlite3_column_int(s, 3);
         first_ns = agents->len > 0 ? first_ns : sqlite3_column_int64(s, 1);
         g_string_append_printf(agents, "%s%s", agents->len > 0 ? ", " : "", analysis_column(s, 0));
+        is_always = is_always || idle == all;
         if (idle < all)
             g_string_append_printf(agents, " (%d of %d times)", idle, all);
     }
     if (agents->len == 0)
         return NULL;
+    if (!is_always)
+        return analysis_print("Under %s, the failure of %s hit no node, since none was served "
+                              "there; those runs do not test failover", policy, agents->str);
     g_autofree char *busy = busiest_agent(r, run_ids, first_ns);
     return analysis_print("Under %s, the failure of %s hit no node, since none was served there; "
                           "it does not test failover%s", policy, agents->str,

@@ -132,7 +132,8 @@ void analysis_points_verdict(const GPtrArray *points, guint policy, GString *out
                                ANALYSIS_BIASES ": %s.\n", biased);
     bool any = *better || *worse || *biased;
     if (*open)
-        g_string_append_printf(out, "Too few replications (%s) to decide %s. The largest: %s.\n",
+        g_string_append_printf(out, "Too few replications (%s) to decide %s. The largest "
+                               "undecided: %s.\n",
                                analysis_points_pairs(points),
                                any ? "other differences" : "any difference", open);
     else

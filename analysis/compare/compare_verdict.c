@@ -166,7 +166,10 @@ char *analysis_compare_undecided_text(const analysis_comparison *c, const analys
     const char *needed = analysis_trifling(m, policy) ? small
         : pairs ? analysis_print("needs about %zu%creplications", pairs, ANALYSIS_JOINT)
         : analysis_print("needs over %d%creplications", ANALYSIS_MOST_PAIRS, ANALYSIS_JOINT);
-    return g_strdup_printf("%s%s from %s (%s)", m->words, where, change, needed);
+    const bool is_vetoed = m->p_holm[policy] < 1 - c->level && !analysis_differs(c, m, policy) &&
+                           !analysis_trifling(m, policy);
+    const char *veto = is_vetoed ? "p is small, but the differences are too skewed; " : "";
+    return g_strdup_printf("%s%s from %s (%s%s)", m->words, where, change, veto, needed);
 }
 
 static char *unsure(const verdict *v, const analysis_compared *m)

@@ -398,13 +398,16 @@ static const char *main_cause_text(const table *t, const analysis_runs *runs)
 
 static void put_main_causes(table *t)
 {
+    const int64_t first_run = g_array_index(t->columns[0]->run_ids, int64_t, 0);
+    const char *when = analysis_warm_up_s(t->results, first_run) > 0 ? " after the warm-up" : "";
     bool any = false;
     for (guint i = 0; i < t->n; i++) {
         const char *text = main_cause_text(t, t->columns[i]);
         if (!text)
             continue;
         if (!any)
-            put_heading(t, "Main cause of loss after the warm-up (see `mip6sim help losses`)");
+            put_heading(t, analysis_print("Main cause of loss%s (see `mip6sim help losses`)",
+                                          when));
         any = true;
         put_summary_label(t, analysis_print("  %s ", t->columns[i]->policy));
         g_string_append_printf(t->out, "%s\n", text);

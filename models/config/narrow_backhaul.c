@@ -39,7 +39,8 @@ static char *backhaul_remedy(const model_reach *reach, const char *site, double 
     g_autofree char *capacity = g_strdup_printf("capacity = %.0f kbit/s in [site %s]",
                                                 fmax(floor(bps_per_agent / 1000), 1), site);
     return reach->spill_over_key
-        ? g_strdup_printf("policy.%s = 100 %%, or %s", reach->spill_over_key, capacity)
+        ? g_strdup_printf("%s; or policy.%s = 100 %%, which helps unless another site is "
+                          "overloaded", capacity, reach->spill_over_key)
         : g_steal_pointer(&capacity);
 }
 
