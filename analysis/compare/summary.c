@@ -623,9 +623,10 @@ static void put_failure_remarks(const table *t)
             analysis_format_wrap(t->out, analysis_print("%s.", idle));
     }
     if (!t->style->brief && analysis_any(t->results,
-            "SELECT 1 FROM failure WHERE run_id IN (%s) GROUP BY run_id HAVING count(*) > 1", t->ids))
-        analysis_format_wrap(t->out, "Nodes hit by failures, and nodes without loss, count once for "
-                                     "each failure.");
+            "SELECT 1 FROM failure WHERE run_id IN (%s) GROUP BY run_id HAVING count(*) > 1",
+            t->ids))
+        analysis_format_wrap(t->out, "Nodes hit by failures, and nodes without loss, count once "
+                                     "for each failure.");
     bool is_mixed = false;
     for (guint i = 1; i < t->n && !is_mixed; i++)
         is_mixed = analysis_outage_mix_decides(t->results, t->columns[0]->ids, t->columns[i]->ids);

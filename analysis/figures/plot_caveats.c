@@ -101,6 +101,6 @@ void analysis_plot_tell_outage_mix(analysis_plot *p, const analysis_runs *runs,
                                    const analysis_runs *other)
 {
     if (analysis_outage_mix_decides(p->results, runs->ids, other->ids))
-        analysis_plot_warn(p, "These outages differ mainly in which failures cause them, not in how "
-                              "fast nodes recover: compare one failure at a time");
+        analysis_plot_warn(p, "These outages differ mainly in which failures cause them, not in "
+                              "how fast nodes recover: compare one failure at a time");
 }

@@ -7,6 +7,7 @@
  *     FS_NO_SHM=1         SQLite's index of a log cannot be mapped
  *     FS_STALE=2          twice a journal seems to be there that another machine has deleted
  *     FS_KILL=7           the process is killed before it creates, renames or deletes a 7th file
+ *     FS_SLOW=300         it takes so many milliseconds to create, rename or delete a file
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #define _GNU_SOURCE
@@ -38,6 +39,8 @@ static int file_is(int fd, const char *end)
 static void change(void)
 {
     static int n;
+    if (getenv("FS_SLOW"))
+        usleep((useconds_t)strtoul(getenv("FS_SLOW"), NULL, 10) * 1000);
     const char *last = getenv("FS_KILL");
     if (last && ++n == atoi(last))
         raise(SIGKILL);
