@@ -1,0 +1,160 @@
+/* Queues over time, in a lane for each agent. See figure_time.h.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/format.h"
+#include "analysis/figures/figure_time.h"
+#include "analysis/figures/overflow_marks.h"
+
+enum { LANES_HEIGHT = 144, LANE_LEAST = 17, LANE_MOST = 56, LANE_GAP = 5, NAME_GAP = 10 };
+
+/* A single lane is as high as two, because the label of the y axis needs that length. */
+static int lane_step(const agents *a)
+{
+    return a->n_named > 1 ? CLAMP(LANES_HEIGHT / a->n_named, LANE_LEAST, LANE_MOST) : 2 * LANE_MOST;
+}
+
+/* The room for names on the right of the lanes. */
+static int name_room(const analysis_plot *p, const agents *a)
+{
+    int longest = ANALYSIS_RIGHT;
+    ANALYSIS_EACH(const char, name, a->names)
+        longest = MAX(longest, analysis_plot_text_width(p, name, ANALYSIS_NORMAL_FONT));
+    return MIN(longest, p->width * 3 / 10);
+}
+
+enum { MOST_ABSENCES = 100, FIRST_TAG = 100, WORDS_GAP = 8, BAR_GAP = 16 };
+
+static const char *absence_words(const analysis_agent_samples *agent, const analysis_absence *away)
+{
+    if (away->failed)
+        return away->drains ? "shut down" : "failed";
+    return analysis_agent_is_down(agent) ? "down" : "not joined";
+}
+
+/* The pixel of a lane at which a time lies; times outside the view are at its ends. */
+static double lane_pixel(const analysis_plot *p, const series *s, double t_s)
+{
+    return (p->panel.right - p->panel.left) * (CLAMP(t_s, s->from_s, s->to_s) - s->from_s) /
+           (s->to_s - s->from_s);
+}
+
+/* Say why an agent is absent: on its bar, or beside a bar that is too short, where the label must
+ * keep clear of other bars. Without room, the caption gives the reason. *taken: the pixel up to
+ * which earlier bars and labels reach, or -INFINITY. */
+static void label_absence(analysis_plot *p, const series *s, const analysis_agent_samples *agent,
+                          const analysis_absence *away, double *taken)
+{
+    const char *words = absence_words(agent, away);
+    const double width = analysis_plot_text_width(p, words, ANALYSIS_SMALL_FONT) + WORDS_GAP;
+    const double from = lane_pixel(p, s, away->from_s), to = lane_pixel(p, s, away->to_s);
+    double free_to = lane_pixel(p, s, s->to_s);
+    ANALYSIS_EACH_IN(const analysis_absence, other, agent->absences)
+        if (other->from_s >= away->to_s && other->from_s < s->to_s)
+            free_to = fmin(free_to, lane_pixel(p, s, other->from_s) - BAR_GAP);
+    const double begin = to - from > width ? (from + to - width) / 2
+                       : to + width <= free_to ? to
+                       : from - width >= fmax(*taken + BAR_GAP, 0) ? from - width : NAN;
+    if (isnan(begin)) {
+        analysis_plot_warn(p, "The bar of %s that begins %.6g s into the run means: %s",
+                           agent->name, away->from_s, words);
+        return;
+    }
+    *taken = fmax(*taken, begin + width);
+    analysis_plot_add(p, "set label '%s' at first %.10g, graph 0.5 center front boxed font SMALL",
+                      words, s->from_s + (s->to_s - s->from_s) * (begin + width / 2) /
+                                             lane_pixel(p, s, s->to_s));
+}
+
+/* Draw a bar through the lane while the agent is out of service. A bar has no label if its reason
+ * is that of the bar before it. Returns the number of bars. */
+static int mark_absences(analysis_plot *p, const series *s, const analysis_agent_samples *agent)
+{
+    int n = 0;
+    double taken = -INFINITY;
+    const char *said = "";
+    ANALYSIS_EACH_IN(const analysis_absence, whole, agent->absences) {
+        analysis_absence away = {fmax(whole->from_s, s->from_s), fmin(whole->to_s, s->to_s),
+                                 whole->failed, whole->drains};
+        if (away.to_s <= away.from_s || n == MOST_ABSENCES)
+            continue;
+        if (strcmp(absence_words(agent, &away), said) != 0)
+            label_absence(p, s, agent, &away, &taken);
+        said = absence_words(agent, &away);
+        taken = fmax(taken, lane_pixel(p, s, away.to_s));
+        analysis_plot_add(p, "set arrow %d from %.10g, graph 0.5 to %.10g, graph 0.5 nohead lw 3 "
+                          "lc rgb '#000000'", FIRST_TAG + n++, away.from_s, away.to_s);
+    }
+    return n;
+}
+
+static void put_lane(analysis_plot *p, const series *s, const agents *a, guint g, guint i,
+                     double *most)
+{
+    const int room = name_room(p, a);
+    const char *name = analysis_plot_shorten(p, a->names->pdata[i], ANALYSIS_NORMAL_FONT, room);
+    g_autofree char *quoted = analysis_plot_quote(name);
+    analysis_plot_add(p, "set label 3 %s noenhanced at screen %d. / W, graph 0.5 left", quoted,
+                      p->panel.right + NAME_GAP);
+    if (analysis_time_put_samples(p, s, a, g, i, most) == 0) {
+        analysis_plot_add(p, "set label 4 'not in this run' at graph 0.5,0.45 center");
+        analysis_plot_add(p, "plot NaN notitle");
+        return;
+    }
+    const analysis_agent_samples *agent = analysis_time_agent(a, g, i);
+    int bars = mark_absences(p, s, agent);
+    const int overflows = analysis_plot_mark_overflows(p, a->panels[g].run_id, agent, s->from_s,
+                                                       s->to_s);
+    analysis_plot_add(p, "plot %s index %d with filledcurves x1 lc rgb '#8fbfdd', "
+                      "%s index %d with lines lw 1.2 lc rgb '#00507d'", p->file, p->blocks - 1,
+                      p->file, p->blocks - 1);
+    analysis_plot_unmark_overflows(p, overflows);
+    if (bars > 0)
+        analysis_plot_add(p, "unset for [tag = %d:%d] arrow tag", FIRST_TAG, FIRST_TAG + bars - 1);
+}
+
+void analysis_time_put_lanes(analysis_plot *p, const series *s, agents *a, guint g, double *most)
+{
+    const int step = lane_step(a), right = p->width - ANALYSIS_MARGIN - name_room(p, a) - NAME_GAP;
+    int lane = 0;
+    analysis_plot_heading(p, p->labels[g], ANALYSIS_LARGE_FONT);
+    const int top = p->top + ANALYSIS_HEADING_GAP;
+    analysis_plot_y_label(p, s->label, top, step * a->n_named);
+    analysis_time_choose_agents(p, s, a, g, 1);
+    for (guint i = 0; i < a->names->len; i++) {
+        if (!a->named[i])
+            continue;
+        const bool is_lowest = g + 1 == p->shown && lane + 1 == a->n_named;
+        analysis_plot_panel(p, p->left, right, top + step * lane, step - LANE_GAP);
+        if (lane == 0 && s->around)
+            analysis_time_mark_failures(p, a->panels[g].run_id);
+        if (lane == 0 || is_lowest)
+            analysis_plot_time_axis(p, s->from_s, s->to_s, is_lowest);
+        put_lane(p, s, a, g, i, most);
+        analysis_plot_add(p, "unset label");
+        lane++;
+    }
+    p->top = p->height + PANEL_GAP;
+}
+
+double analysis_time_lane_tic(double most)
+{
+    static const double steps[] = {8, 6, 5, 4, 3, 2.5, 2, 1.5, 1};
+    double decade = pow(10, floor(log10(most)));
+    for (size_t i = 0; i < G_N_ELEMENTS(steps); i++)
+        if (steps[i] * decade <= most * (1 + 1e-9))
+            return steps[i] * decade;
+    return most;
+}
+
+void analysis_time_begin_lanes(analysis_plot *p, const series *s, const agents *a)
+{
+    if ((guint)a->n_named < a->names->len)
+        analysis_plot_note(p, "Each panel shows %d of %u agents: %sthose with the longest mean "
+                              "queues in its run", a->n_named, a->names->len,
+                           s->around ? "those that fail, and " : "");
+    analysis_plot_add(p, "unset key; set xtics scale 0.4; set ytics (TIC) font SMALL");
+    analysis_plot_add(p, "set style textbox opaque noborder margins 0.5,0.1");
+}
