@@ -104,3 +104,31 @@ void analysis_plot_tell_outage_mix(analysis_plot *p, const analysis_runs *runs,
         analysis_plot_warn(p, "These outages differ mainly in which failures cause them, not in "
                               "how fast nodes recover: compare one failure at a time");
 }
+
+const char *analysis_plot_full_tables(analysis_plot *p, int64_t run_id)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(p->results, run_id,
+        "WITH agent AS MATERIALIZED (SELECT node_id, CAST(coalesce("
+        "  (SELECT value FROM run_param WHERE run_id = ?1"
+        "   AND key = 'home-agent ' || node.name || '.max-bindings'),"
+        "  (SELECT value FROM run_param WHERE run_id = ?1 AND key = 'home-agents.max-bindings'))"
+        "  AS INTEGER) AS most FROM node WHERE run_id = ?1 AND kind = 'home-agent')"
+        " SELECT count(DISTINCT node_id), avg(coalesce(bindings, 0)), avg(mn_count)"
+        " FROM ha_sample JOIN agent USING (node_id)"
+        " LEFT JOIN stale_binding USING (run_id, t_ns, node_id)"
+        " WHERE run_id = ?1 AND most > 0 AND mn_count >= most AND t_ns >= %.0f",
+        1e9 * analysis_warm_up_s(p->results, run_id));
+    const char *text = NULL;
+    while (analysis_row(p->results, s)) {
+        const int agents = sqlite3_column_int(s, 0);
+        const double stale = sqlite3_column_double(s, 1), held = sqlite3_column_double(s, 2);
+        if (agents > 0)
+            text = analysis_print("%d agent%s reached max-bindings", agents, agents > 1 ? "s" : "");
+        if (stale <= 0)
+            continue;
+        text = analysis_print("%s, with on average %.3g of %.3g bindings stale", text, stale, held);
+        analysis_plot_warn(p, "Stale bindings, whose nodes have left or use another agent, are not "
+                              "drawn but count towards max-bindings until they expire");
+    }
+    return text;
+}
