@@ -15,7 +15,6 @@ enum {
     ANALYSIS_MARGIN = 8,        /* between text and the edge of the picture */
     ANALYSIS_RIGHT = 30,        /* right of a panel, for half of the last tic label */
     ANALYSIS_HEADING_GAP = 8,   /* between a heading and its panel, for half of a tic label */
-    ANALYSIS_TICS_DEPTH = 28,   /* below a panel, for tics and their numbers */
 };
 
 /* ---- text (plot_text.c) ------------------------------------------------------------------- */
