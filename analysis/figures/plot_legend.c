@@ -11,7 +11,7 @@ enum { SAMPLE = 44, TEXT_GAP = 12, COLUMN_GAP = 8, ROW_GAP = 2, ROOM_BELOW = 12 
 enum { FIRST_TAG = 1500 };
 
 /* Place an entry whose sample ends at x, and return its height. tag: the next free one. */
-static int place_entry(analysis_plot *p, const char *label, int x, int length, int *tag)
+static int place_key_entry(analysis_plot *p, const char *label, int x, int length, int *tag)
 {
     g_autoptr(GPtrArray) lines = analysis_plot_wrap(p, label, ANALYSIS_NORMAL_FONT, length);
     for (guint i = 0; i < lines->len; i++) {
@@ -41,8 +41,8 @@ void analysis_plot_legend(analysis_plot *p, char *const *labels, int n)
     for (int first = 0; first < n; first += columns) {
         int height = 0;
         for (int i = first; i < MIN(first + columns, n); i++) {
-            const int own = place_entry(p, labels[i], left + (i - first) * column + SAMPLE,
-                                        column - SAMPLE - TEXT_GAP - COLUMN_GAP, &tag);
+            const int own = place_key_entry(p, labels[i], left + (i - first) * column + SAMPLE,
+                                            column - SAMPLE - TEXT_GAP - COLUMN_GAP, &tag);
             height = MAX(height, own);
         }
         p->top += height;
