@@ -8,10 +8,6 @@
  * the marks: a shorter gap than this fraction of the axis would be narrower than a pixel. */
 enum { FIRST_OBJECT = 1000, STEPS = 800 };
 
-/* No packet is smaller than an IPv6 header. Fewer bytes are a rounding remainder of fluid mode,
- * which can go on long after a queue has emptied. */
-enum { SMALLEST_PACKET_BYTES = 40 };
-
 static void put_overflow_mark(analysis_plot *p, int index, double from_s, double to_s)
 {
     analysis_plot_add(p, "set object %d rectangle from %.10g, graph 0 to %.10g, graph 0.14 front "
@@ -31,7 +27,7 @@ int analysis_plot_mark_overflows(analysis_plot *p, int64_t run_id,
     ANALYSIS_EACH_IN(const analysis_load_sample, sample, agent->samples) {
         const double since_s = fmax(sampled_s, from_s), until_s = fmin(sample->t_s, to_s);
         sampled_s = sample->t_s;
-        if (sample->overflow_bytes < SMALLEST_PACKET_BYTES || until_s <= since_s)
+        if (sample->overflow_packets <= 0 || until_s <= since_s)
             continue;
         if (since_s > ended_s + least_s) {
             put_overflow_mark(p, marks++, began_s, ended_s);
