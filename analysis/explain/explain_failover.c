@@ -5,10 +5,11 @@
 
 #include <math.h>
 
+/* In a planned handback, both agents are master until an advertisement crosses the link. */
+static const double HANDBACK_S = 0.1;
+
 GArray *analysis_read_split_brains(analysis_results *r, int64_t run_id)
 {
-    /* In a planned handback, both agents are master until an advertisement crosses the link. */
-    static const double HANDBACK_S = 0.1;
     GArray *periods = g_array_new(FALSE, FALSE, sizeof(analysis_period));
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
         "WITH changes AS MATERIALIZED (SELECT t_ns, rowid AS place, kind, detail,"
@@ -42,6 +43,24 @@ bool analysis_lacked_binding(analysis_results *r, int64_t run_id, const analysis
         "SELECT 1 FROM node_loss WHERE run_id = ?1 AND mn_id = ?2 AND cause = 'no-binding'"
         " AND node_id = %" G_GINT64_FORMAT " AND t_ns / 1e9 BETWEEN %.9f AND %.9f LIMIT 1",
         now->agent_id, ceil(now->from_s), second);
+    return analysis_row(r, s);
+}
+
+bool analysis_master_lacked_binding(analysis_results *r, int64_t run_id,
+                                    const analysis_node_story *story, double second)
+{
+    const analysis_service *last = NULL;
+    ANALYSIS_EACH(const analysis_service, service, story->services)
+        if (service->from_s <= second)
+            last = service;
+    if (!last || last->to_s >= second + 1)
+        return false;
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, story->id, NULL,
+        "SELECT 1 FROM node_loss l WHERE run_id = ?1 AND mn_id = ?2 AND cause = 'no-binding'"
+        " AND t_ns / 1e9 BETWEEN %.9f AND %.9f AND EXISTS (SELECT 1 FROM event e"
+        "  WHERE e.run_id = ?1 AND mn_id IS NULL AND kind = 'group-taken'"
+        "  AND from_node_id = l.node_id AND e.t_ns / 1e9 BETWEEN %.9f AND l.t_ns / 1e9 + 1)"
+        " LIMIT 1", floor(last->to_s), second, last->to_s - HANDBACK_S);
     return analysis_row(r, s);
 }
 

@@ -158,6 +158,9 @@ static analysis_reason reason_of_gap(analysis_evidence *e, const analysis_node_s
     analysis_read_messages(e, story->id);
     bool served = is_served(story, row);
     const analysis_reason recorded = analysis_setback_reason(story, row->second, otherwise);
+    if (e->has_failover && (strcmp(row->cause, "no-binding") == 0 || is_unresolved(row->cause)) &&
+        analysis_master_lacked_binding(e->r, e->run_id, story, row->second))
+        return ANALYSIS_REASON_UNSYNCHRONISED;
     if (!served && is_discovery_stalled(e, row->second))
         return ANALYSIS_REASON_DISCOVERY;
     if (otherwise == ANALYSIS_REASON_FAILURE)

@@ -11,6 +11,7 @@ analysis_node_story *analysis_node_story_new(const char *node, int64_t id)
     story->losses = g_ptr_array_new_with_free_func(g_free);
     story->services = g_ptr_array_new_with_free_func(g_free);
     story->pauses = g_array_new(FALSE, FALSE, sizeof(analysis_pause));
+    story->contests = g_array_new(FALSE, FALSE, sizeof(analysis_contest));
     story->setbacks = g_array_new(FALSE, FALSE, sizeof(analysis_setback));
     return story;
 }
@@ -22,6 +23,7 @@ void analysis_node_story_free(analysis_node_story *story)
     g_ptr_array_free(story->losses, TRUE);
     g_ptr_array_free(story->services, TRUE);
     g_array_unref(story->pauses);
+    g_array_unref(story->contests);
     g_array_unref(story->setbacks);
     g_clear_pointer(&story->downloads, g_ptr_array_unref);
     g_free(story);
@@ -41,6 +43,17 @@ void analysis_read_sites(analysis_results *r, int64_t run_id, int64_t id, analys
         service->site = analysis_column(s, 0);
         service->node_site = analysis_column(s, 1);
         service->least = sqlite3_column_double(s, 2);
+    }
+}
+
+static void read_contests(analysis_results *r, int64_t run_id, analysis_node_story *story)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, story->id, NULL,
+        "SELECT began_ns / 1e9, ended_ns / 1e9 FROM unknown_service"
+        " WHERE run_id = ?1 AND mn_id = ?2 ORDER BY 1");
+    while (analysis_row(r, s)) {
+        analysis_contest contest = {sqlite3_column_double(s, 0), sqlite3_column_double(s, 1)};
+        g_array_append_val(story->contests, contest);
     }
 }
 
@@ -68,6 +81,7 @@ void analysis_read_services(analysis_results *r, int64_t run_id, int64_t id,
     g_autoptr(sqlite3_stmt) left = analysis_explain_query(r, run_id, id, NULL,
         "SELECT t_ns / 1e9 FROM event WHERE run_id = ?1 AND mn_id = ?2 AND kind = 'mn-left'");
     story->left_s = analysis_row(r, left) ? sqlite3_column_double(left, 0) : 0;
+    read_contests(r, run_id, story);
     analysis_read_pauses(r, run_id, story);
     analysis_read_setbacks(r, run_id, story);
 }

@@ -16,7 +16,9 @@ typedef enum mark {
     MARK_OUTAGE = 6,            /* an outage has begun, in one direction */
     MARK_RECOVERED = 7,         /* that outage has ended */
     MARK_RELEASED = 8,          /* an agent has handed it over, but it may not know yet */
-    MARK_GONE = 9               /* it has left the simulation */
+    MARK_GONE = 9,              /* it has left the simulation */
+    MARK_SETTLED = 10,          /* a period in table unknown_service has ended */
+    MARK_CONTESTED = 11         /* such a period has begun */
 } mark;
 
 /* SQL: the marks as node, time, mark and agent. Arguments: the quoted names of the nodes, then
@@ -37,7 +39,9 @@ typedef enum mark {
 #define SERVICES " FROM node_service WHERE " OF_MINE " AND ended_ns IS NOT began_ns"
 #define FROM_HISTORY \
     "SELECT mn_id, began_ns, 1, node_id" SERVICES \
-    " UNION ALL SELECT mn_id, ended_ns, 0, NULL" SERVICES
+    " UNION ALL SELECT mn_id, ended_ns, 0, NULL" SERVICES \
+    " UNION ALL SELECT mn_id, ended_ns, 10, NULL FROM unknown_service WHERE " OF_MINE \
+    " UNION ALL SELECT mn_id, began_ns, 11, NULL FROM unknown_service WHERE " OF_MINE
 #define FROM_EVENTS \
     "SELECT mn_id, t_ns, iif(kind IN ('mn-expired', 'refused'), 5, 1), to_node_id FROM event" \
     "  WHERE " OF_MINE " AND kind IN ('registered', 'move', 'rehomed', 'mn-expired', 'refused')" \
@@ -61,6 +65,7 @@ typedef struct followed_node {
     double since_s;             /* when `state` began */
     bool released;              /* that agent has handed it over */
     bool drains;                /* that agent has begun a shutdown, and has not returned */
+    bool contested;             /* its packets may go to other agents, too */
     int outages;                /* those in progress, which rule out PERHAPS_SERVED */
 } followed_node;
 
@@ -128,7 +133,7 @@ char *analysis_quoted_names(const GPtrArray *names)
 
 static void enter_state(followed_node *n, double t_s, service_state state)
 {
-    const analysis_stay stay = {n->since_s, t_s, n->agent, n->state == SERVED};
+    const analysis_stay stay = {n->since_s, t_s, n->agent, n->state == SERVED && !n->contested};
     const bool drawn = n->state == SERVED || (n->state == PERHAPS_SERVED && n->outages == 0 &&
                                               t_s - n->since_s > ROUND_TRIP_S);
     if (drawn && n->agent && t_s > n->since_s)
@@ -162,6 +167,9 @@ static void apply_mark(followed_node *n, double t_s, mark what, const char *agen
         n->agent = agent;
     } else if (what == MARK_GONE) {
         enter_state(n, t_s, LEFT);
+    } else if (what == MARK_CONTESTED || what == MARK_SETTLED) {
+        enter_state(n, t_s, n->state);
+        n->contested = what == MARK_CONTESTED;
     } else if (what == MARK_AGENT_DOWN && own) {
         enter_state(n, t_s, NOT_SERVED);
     } else if (what == MARK_AGENT_BACK && own) {

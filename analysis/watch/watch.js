@@ -222,7 +222,8 @@ class Page {
         const {groups, without} = panel.agentsDrawn, served = run.countServed(groups, t), home = run.countAtHome(t);
         const unserved = groups.reduce((sum, nodes) => sum + nodes.length, without) - served;
         const lost = run.lostSoFar[countUpTo(run.losses.t, t) - 1] ?? 0;
-        panel.now.textContent = [plural(served, 'node') + ' served', `${unserved} unserved`, ...(home ? [`${home} at home`] : []),
+        const unknown = run.countUnknown(t), doubt = unknown ? ` (${unknown} by an unknown agent)` : '';
+        panel.now.textContent = [plural(served, 'node') + ' served' + doubt, `${unserved} unserved`, ...(home ? [`${home} at home`] : []),
             plural(countUpTo(run.moves, t), 'reassignment') + ' so far', plural(lost, 'packet') + ' lost' + (run.warm_up ? ' (warm-up included)' : '')].join(', ');
         const {from} = run.trafficAt(t);        /* while it plays, a sentence stays for ten seconds of the run */
         if (!this.playing || panel.whyOf !== from)

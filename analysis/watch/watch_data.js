@@ -213,6 +213,12 @@ class Run {
         return groups.reduce((sum, nodes, i) => sum + (this.absenceAt(this.agents[i], t) === 'failed' ? 0 : nodes.length), 0);
     }
 
+    /* Nodes whose packets can go to several agents. They are drawn at one of them. */
+    countUnknown(t) {
+        const u = this.unknown;
+        return u.began.filter((began, i) => began <= t && t < u.ended[i] && this.stays.at(this.nodeOf.get(u.node[i]), t) >= 0).length;
+    }
+
     countAtHome(t) {
         const home = this.cellOf.get(this.home.cell[0]);
         return home === undefined ? 0

@@ -126,6 +126,10 @@ function nodeStory(data, run, name) {
         if (s.agent[k] < run.agents.length)
             stays.push([atTime(data, s.from[k]), ' ', chooser('agent', run.agents[s.agent[k]].name),
                         ': ' + reason(run, node, k)]);
+    const u = run.unknown, periods = [...u.node.keys()].filter(i => u.node[i] === run.nodes.id[node]);
+    if (periods.length)
+        stays.push([`Its agent is unknown in ${plural(periods.length, 'period')} in which its packets could go to several agents, first at `,
+                    atTime(data, u.began[periods[0]])]);
     const slow = slowestDownloads(run, run.nodes.id[node]);
     const lost = lossesOf(run, node), all = lost.reduce((sum, l) => sum + l.packets, 0);
     return [element('h3', {}, 'Its agents'), list(stays.length ? stays : ['it never registered']),

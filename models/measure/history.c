@@ -7,9 +7,11 @@
 #include "models/hosts/ha_host.h"
 #include "models/hosts/mn_host.h"
 #include "models/measure/recorders.h"
-#include "models/systems/virtual.h"
+#include "models/measure/serving.h"
 
 enum { LOAD_INTERVAL_S = 10 };
+/* By this time after an agent has claimed an address, the router and the switch have heard it. */
+#define ANNOUNCEMENT_NS (SIM_SECOND_NS / 2)
 
 /* Packets of one kind, lost in the same second, at the same place and for the same cause. */
 typedef struct loss {
@@ -27,6 +29,7 @@ typedef struct history {
     model_measure *measure;
     uint16_t *agent;            /* by node: agent that forwards for the node, or NO_AGENT */
     int64_t *since_ns;          /* by node: when `agent` began to forward */
+    int64_t *unknown_ns;        /* by node: since when its agent is unknown; 0: it is known */
     bool gives_up;              /* nodes give up their home address after status 134 */
     bool *has_given_up;         /* by node: `agent` may keep a binding, but serves nothing */
     uint16_t *agent_before;     /* by node: `agent` when the interval began, or its first one */
@@ -52,14 +55,13 @@ static void write_service(const history *h, uint32_t node, int64_t ended_ns)
             .began_ns = h->since_ns[node], .ended_ns = ended_ns});
 }
 
-/* With active-standby the binding belongs to a group, whose master forwards. */
+/* An agent with a draining binding forwards until another one serves the node. */
 static uint16_t forwarder(const history *h, uint32_t node)
 {
-    uint16_t holder = model_measure_holder(h->measure, node);
-    if (holder == NO_AGENT || !h->places->virtual_agents)
-        return holder;
-    uint32_t master = model_virtual_master(h->places, holder);
-    return master == UINT32_MAX ? NO_AGENT : (uint16_t)master;
+    const uint16_t agent = model_measure_service(h->measure, node).agent, last = h->agent[node];
+    const bool drains = agent == NO_AGENT && last != NO_AGENT &&
+                        model_measure_drains(h->measure, last, node);
+    return drains ? last : agent;
 }
 
 static void set_agent(history *h, uint32_t node, uint16_t agent)
@@ -72,6 +74,32 @@ static void set_agent(history *h, uint32_t node, uint16_t agent)
         h->agent_before[node] = agent;
     h->agent[node] = agent;
     h->since_ns[node] = now;
+}
+
+/* A shorter period than ANNOUNCEMENT_NS is an orderly change of master, and is not recorded. */
+static void set_unknown(history *h, uint32_t node, bool is_unknown)
+{
+    const int64_t now = sim_now(h->places->net->engine), began_ns = h->unknown_ns[node];
+    sim_sink *sink = h->places->run->sink;
+    if (is_unknown == (began_ns != 0))
+        return;
+    h->unknown_ns[node] = is_unknown ? now : 0;
+    if (!is_unknown && now - began_ns >= ANNOUNCEMENT_NS)
+        sim_put(sink, unknown_service, &(sim_row_unknown_service){
+            .mn_id = node_id(h, node), .began_ns = began_ns, .ended_ns = now});
+}
+
+/* While agents contend for a node, its packets may alternate between them many times a second. The
+ * node then keeps its last agent in node_service, and the period is recorded as unknown. */
+static void update_agent_of(history *h, uint32_t node)
+{
+    const uint16_t contender = model_measure_contender(h->measure, node);
+    set_unknown(h, node, contender != NO_AGENT && !h->measure->nodes[node].gone);
+    if (contender == NO_AGENT)
+        set_agent(h, node, forwarder(h, node));
+    else if (h->agent[node] == NO_AGENT ||
+             !model_ha_host_is_reached(&h->places->agents[h->agent[node]]))
+        set_agent(h, node, contender);
 }
 
 /* A node that gives up its home address (RFC 6275 section 11.7.1) does not tell its old agent. Its
@@ -88,17 +116,46 @@ static void follow_registration(history *h, uint32_t node, const mip6_trace *tra
     }
 }
 
-/* `measure` sees a trace before the recorders, so it already knows the node's new agent. An agent
- * with a draining binding still forwards. */
+/* An agent announces a new binding, which draws the node's packets to it unless it is cut off. */
+static void follow_new_binding(history *h, const model_traced *t)
+{
+    if (model_ha_host_is_reached(&h->places->agents[t->agent]))
+        set_agent(h, t->home_node, (uint16_t)t->agent);
+}
+
+/* The library may trace the end of a binding before it removes the binding. */
+static void follow_ended_binding(history *h, const model_traced *t)
+{
+    if (t->agent != h->agent[t->home_node])
+        return;
+    const model_serving next = model_measure_service(h->measure, t->home_node);
+    const bool has_ended = next.agent == t->agent && next.owner == t->binding_owner;
+    set_agent(h, t->home_node, has_ended ? NO_AGENT : next.agent);
+}
+
+/* `measure` sees a trace before the recorders, so it already knows the node's bindings. */
 static void history_traced(void *self, const model_traced *t)
 {
     history *h = self;
-    bool changes = t->trace->kind == MIP6_TRACE_BINDING_NEW ||
-                   t->trace->kind == MIP6_TRACE_BINDING_GONE;
-    if (changes && t->home_node < h->places->n_nodes)
-        set_agent(h, t->home_node, forwarder(h, t->home_node));
+    if (t->home_node < h->places->n_nodes && t->trace->kind == MIP6_TRACE_BINDING_NEW)
+        follow_new_binding(h, t);
+    if (t->home_node < h->places->n_nodes && t->trace->kind == MIP6_TRACE_BINDING_GONE)
+        follow_ended_binding(h, t);
     if (h->gives_up && t->node < h->places->n_nodes)
         follow_registration(h, t->node, t->trace);
+    /* A node that returns to an agent which has kept its binding causes no new binding. */
+    if (t->node < h->places->n_nodes && t->trace->kind == MIP6_TRACE_MN_REGISTERED)
+        update_agent_of(h, t->node);
+}
+
+/* No event reports that the router or the switch has turned to another agent, so this runs every
+ * second. It spares new services, whose announcement may not have reached the router yet. */
+static void review_services(history *h)
+{
+    const int64_t now = sim_now(h->places->net->engine);
+    for (uint32_t n = 0; n < h->places->n_nodes; n++)
+        if (now - h->since_ns[n] >= ANNOUNCEMENT_NS)
+            update_agent_of(h, n);
 }
 
 /* An agent that crashes no longer serves its nodes. With active-standby the next master of a group
@@ -117,7 +174,7 @@ static void agent_event(void *self, uint32_t agent, model_agent_event event, con
         if (ends && h->agent[n] == agent)
             set_agent(h, n, NO_AGENT);
         else if (!ends && (groups || h->agent[n] == agent))
-            set_agent(h, n, forwarder(h, n));
+            update_agent_of(h, n);
 }
 
 /* ---- losses ---------------------------------------------------------------------------------- */
@@ -278,6 +335,7 @@ static void *history_begin(model_measure *m)
     h->agent = g_new(uint16_t, places->n_nodes);
     h->agent_before = g_new(uint16_t, places->n_nodes);
     h->since_ns = g_new0(int64_t, places->n_nodes);
+    h->unknown_ns = g_new0(int64_t, places->n_nodes);
     h->sent = g_new(uint64_t, model_flows_n(h->flows));
     h->losses = g_hash_table_new_full(hash_loss, is_same_loss, g_free, NULL);
     h->busy_ns = g_new0(int64_t, places->n_agents);
@@ -294,6 +352,7 @@ static void history_free(void *self)
     g_free(h->has_given_up);
     g_free(h->agent_before);
     g_free(h->since_ns);
+    g_free(h->unknown_ns);
     g_free(h->sent);
     g_hash_table_destroy(h->losses);
     g_free(h->busy_ns);
@@ -303,6 +362,7 @@ static void history_free(void *self)
 static void history_second(void *self, int64_t second)
 {
     history *h = self;
+    review_services(h);
     write_node_losses(h, second);
     write_busy(h, second);
     if ((second + 1) % LOAD_INTERVAL_S != 0)
@@ -318,8 +378,10 @@ static void history_finish(void *self, const model_measure *m)
     write_node_losses(h, second);
     write_busy(h, second);
     write_loads(h);
-    for (uint32_t n = 0; n < h->places->n_nodes; n++)
+    for (uint32_t n = 0; n < h->places->n_nodes; n++) {
         write_service(h, n, -1);
+        set_unknown(h, n, false);
+    }
 }
 
 static const model_observer_class observer = {.lost = history_lost, .traced = history_traced,

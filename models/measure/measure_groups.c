@@ -4,7 +4,7 @@
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "models/hosts/mn_host.h"
-#include "models/measure/measure_internal.h"
+#include "models/measure/serving.h"
 #include "models/systems/virtual.h"
 
 /* Does this member of the group have the node's binding or a copy, in any state? */
@@ -15,8 +15,8 @@ static bool member_finds(const model_places *places, uint32_t agent, uint32_t gr
     return ha && mip6_ha_find(ha, model_mn_home(&places->nodes[node]), binding);
 }
 
-/* Does the agent serve the group, and count a binding of the node in its mn_count? */
-static bool master_counts(const model_places *places, uint32_t agent, uint32_t group, uint32_t node)
+bool model_measure_master_counts(const model_places *places, uint32_t agent, uint32_t group,
+                                 uint32_t node)
 {
     mip6_binding_info binding;
     return agent < places->n_agents && model_virtuals_serve(&places->agents[agent], group) &&
@@ -24,40 +24,36 @@ static bool master_counts(const model_places *places, uint32_t agent, uint32_t g
            !binding.tentative;
 }
 
-static bool group_counts(const model_places *places, uint32_t group, uint32_t node)
+/* A node that has not left counts once, in the group that serves it. A master that does not get the
+ * group's packets serves none of its nodes. */
+static uint32_t stale_in_group(model_measure *m, uint32_t agent, uint32_t group)
 {
-    return group < places->virtual_agents->n &&
-           master_counts(places, model_virtual_master(places, group), group, node);
+    const model_places *places = m->setup.places;
+    if (model_virtual_forwarder(places, group) != agent) {
+        mip6_ha_figures figures;
+        mip6_ha_get_figures(model_virtuals_agent(&places->agents[agent], group), &figures,
+                            sim_now(places->net->engine));
+        return figures.mn_count;
+    }
+    uint32_t stale = 0;
+    GHashTableIter suspects;
+    gpointer key;
+    g_hash_table_iter_init(&suspects, m->suspects);
+    while (g_hash_table_iter_next(&suspects, &key, NULL)) {
+        uint32_t node = GPOINTER_TO_UINT(key);
+        stale += model_measure_master_counts(places, agent, group, node) &&
+                 (m->nodes[node].gone || model_measure_service(m, node).owner != group);
+    }
+    return stale;
 }
 
-/* A node that has not left counts once: in the group that it is registered with, or else in the
- * first one that has its binding. */
-static bool is_stale_in_group(const model_measure *m, uint32_t group, uint32_t node)
-{
-    const node_track *n = &m->nodes[node];
-    if (n->gone || n->agent == group)
-        return n->gone;
-    bool elsewhere = group_counts(m->setup.places, n->agent, node);
-    for (uint32_t earlier = 0; earlier < group && !elsewhere; earlier++)
-        elsewhere = group_counts(m->setup.places, earlier, node);
-    return elsewhere;
-}
-
-uint32_t model_measure_stale_in_groups(const model_measure *m, uint32_t agent)
+uint32_t model_measure_stale_in_groups(model_measure *m, uint32_t agent)
 {
     const model_places *places = m->setup.places;
     uint32_t stale = 0;
-    for (uint32_t group = 0; group < places->virtual_agents->n; group++) {
-        if (!model_virtuals_serve(&places->agents[agent], group))
-            continue;
-        GHashTableIter suspects;
-        gpointer key;
-        g_hash_table_iter_init(&suspects, m->suspects);
-        while (g_hash_table_iter_next(&suspects, &key, NULL)) {
-            uint32_t node = GPOINTER_TO_UINT(key);
-            stale += master_counts(places, agent, group, node) && is_stale_in_group(m, group, node);
-        }
-    }
+    for (uint32_t group = 0; group < places->virtual_agents->n; group++)
+        if (model_virtuals_serve(&places->agents[agent], group))
+            stale += stale_in_group(m, agent, group);
     return stale;
 }
 

@@ -90,6 +90,9 @@ void model_home_link_send(model_home_link *link, uint32_t member, sim_packet *pa
  * share it, as the address of a virtual router (RFC 5798 section 7.2). */
 void model_home_link_send_as(model_home_link *link, uint32_t member, sim_packet *packet);
 
+/* The member that now gets the frames for a shared address, or MODEL_NO_MEMBER. */
+uint32_t model_home_link_learned(const model_home_link *link, const mip6_lladdr *shared);
+
 /* Call when a member's entity gets an event with a frame. Returns the frame, or NULL if it is lost.
  * member: MODEL_NO_MEMBER if the entity has left the link. */
 sim_packet *model_home_link_receive(model_home_link *link, uint32_t member,

@@ -521,6 +521,13 @@ bool model_neighbour_is_settled(model_neighbour_cache *cache, const mip6_addr *t
     return true;
 }
 
+const mip6_lladdr *model_neighbour_peek(const model_neighbour_cache *cache,
+                                        const mip6_addr *address)
+{
+    const entry *e = neighbour_entry_of(cache, address);
+    return e && e->state != INCOMPLETE ? &e->lladdr : NULL;
+}
+
 void model_neighbour_advertised(model_neighbour_cache *cache, const mip6_nd *na, int64_t now_ns)
 {
     entry *e = neighbour_find(cache, &na->target, now_ns);

@@ -38,6 +38,10 @@ bool model_neighbour_lookup(model_neighbour_cache *cache, const mip6_addr *targe
  * if the state of its entry would have to change then. */
 bool model_neighbour_is_settled(model_neighbour_cache *cache, const mip6_addr *target,
                                 const sim_packet *packet, int64_t at_ns, mip6_lladdr *lladdr);
+/* The link-layer address in the cache, or NULL if there is none. Changes nothing. The result is
+ * borrowed until the cache changes. */
+const mip6_lladdr *model_neighbour_peek(const model_neighbour_cache *cache,
+                                        const mip6_addr *address);
 /* A valid Neighbor Advertisement was received: RFC 4861 7.2.5. */
 void model_neighbour_advertised(model_neighbour_cache *cache, const mip6_nd *na, int64_t now_ns);
 /* A valid Neighbor Solicitation or Router Advertisement with a source link-layer address was

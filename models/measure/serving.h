@@ -1,0 +1,26 @@
+/* Which agent serves a mobile node. An agent's binding does not prove that: in a partition or a
+ * split brain, and until an old binding expires, several agents have one. The network then decides,
+ * by the neighbour cache of the ingress router and the address table of the home link's switch.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "models/measure/measure_internal.h"
+
+typedef struct model_serving {
+    uint16_t agent;             /* NO_AGENT: none serves the node */
+    uint16_t owner;             /* of the binding: `agent` or, with active-standby, its group */
+} model_serving;
+
+/* The agent that gets the node's packets and has a valid binding for it. An agent that hangs or is
+ * isolated keeps its nodes until another one draws their packets, but gains none. */
+model_serving model_measure_service(model_measure *m, uint32_t node);
+/* If several agents share the node's packets, so that none can be named as the one that serves it,
+ * returns one of them; otherwise NO_AGENT. That happens while a VRRP group has several masters on
+ * the link, while the router or the node still addresses an agent that has lost the binding, and
+ * while agents with separate home links or the node disagree about its primary. */
+uint16_t model_measure_contender(model_measure *m, uint32_t node);
+/* Does the agent still forward for the node by a binding that drains? */
+bool model_measure_drains(const model_measure *m, uint32_t agent, uint32_t node);
+/* Updates model_measure.misplaced. Call before model_measure_served is asked about the agents. */
+void model_measure_find_misplaced(model_measure *m);
