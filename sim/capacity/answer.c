@@ -101,6 +101,13 @@ static const char *counted_agents(const capacity_question *q, bool is_one)
                           is_each ? " per site" : *site ? " at " : "", is_each ? "" : site);
 }
 
+const char *capacity_named_value(const capacity_question *q, const char *value)
+{
+    if (capacity_varies_agents(q))
+        return analysis_print("%s %s", value, counted_agents(q, strcmp(value, "1") == 0));
+    return analysis_print("%s = %s", q->key, value);
+}
+
 /* "5 or more agents are probably enough", "no number of agents from 2 to 4 is enough". The first
  * clause of an answer also says whether its number includes the failed agents. */
 static void put_agents_clause(const capacity_question *q, const capacity_policy *p, bool is_first,

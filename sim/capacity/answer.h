@@ -27,6 +27,8 @@ const char *capacity_verdict_text(const capacity_try *t);
 const char *capacity_limit_word(const capacity_question *question, const capacity_policy *policy);
 /* "anchor" or "agent". */
 const char *capacity_noun(const capacity_question *question);
+/* A value of the varied key with its noun: "5 agents", "traffic.load = 80 %". */
+const char *capacity_named_value(const capacity_question *question, const char *value);
 /* "86 %". */
 const char *capacity_load_text(double load);
 /* "this year", "next year" or "in year 2". */

@@ -159,13 +159,18 @@ static void remark_on_relaxed(remark_list *list, const capacity_policy *p)
                is_firm ? "" : "probably ", p->relaxed.found ? values : "none either");
 }
 
+static const char *named_try(const remark_list *list, const capacity_try *t)
+{
+    return capacity_named_value(list->year->question, t->value);
+}
+
 static void remark_on_none(remark_list *list, const capacity_policy *p)
 {
     const capacity_question *q = list->year->question;
     const capacity_try *t = capacity_nearest(p);
     g_autofree char *unmet = unmet_metrics_text(q, p, t), *bottleneck = capacity_bottleneck(p);
     if (*unmet)
-        add_remark(list, "%s %s %s.", t->value,
+        add_remark(list, "The network with %s %s %s.", named_try(list, t),
                    q->values->len > 1 ? "comes closest, with" : "has", unmet);
     if (bottleneck && add_remark(list, "Bottleneck: %s.", bottleneck) && p->losses)
         capacity_loss_lines(p->losses, list->lines);
@@ -175,7 +180,8 @@ static void remark_on_none(remark_list *list, const capacity_policy *p)
 
 /* ---- the values at the limit ----------------------------------------------------------------- */
 
-/* Unless the value is significantly enough: "Of 100 runs with 4, the worst had loss 5.1 %." */
+/* Unless the value is significantly enough: "Of 100 runs with 4 agents, the worst had loss
+ * 5.1 %." */
 static void remark_on_worst_run(remark_list *list, const capacity_policy *p, const capacity_try *t)
 {
     g_autoptr(GString) worst = g_string_new(NULL);
@@ -187,8 +193,8 @@ static void remark_on_worst_run(remark_list *list, const capacity_policy *p, con
                                    analysis_value_text(row->unit, largest));
     }
     if (worst->len > 0 && !t->stated.is_significant && t->run_ids->len > 1)
-        add_remark(list, "Of %u runs with %s, the worst had %s.", t->run_ids->len, t->value,
-                   worst->str);
+        add_remark(list, "Of %u runs with %s, the worst had %s.", t->run_ids->len,
+                   named_try(list, t), worst->str);
 }
 
 /* A value may fail although the table shows that its means satisfy all requirements. */
@@ -199,7 +205,8 @@ static void remark_on_hidden_failure(remark_list *list, const capacity_policy *p
         return;
     const char *why = t->fault ? capacity_fault_text(t) : capacity_caveat_text(t);
     if (why)
-        add_remark(list, "With %s, the stated requirements hold, but %s.", t->value, why);
+        add_remark(list, "With %s, the stated requirements hold, but %s.", named_try(list, t),
+                   why);
 }
 
 static void warn_of_doubts(remark_list *list, const capacity_policy *p, const capacity_try *t)
@@ -207,7 +214,7 @@ static void warn_of_doubts(remark_list *list, const capacity_policy *p, const ca
     const capacity_network *n = t->network;
     const char *bias = capacity_bias_text(list->year->question, p);
     if (t->caveat && (t->stated.holds || capacity_first_unmet(p, t)))
-        add_remark(list, "With %s, %s.", t->value, capacity_caveat_text(t));
+        add_remark(list, "With %s, %s.", named_try(list, t), capacity_caveat_text(t));
     if (t->stated.holds && !n->has_downloads &&
         capacity_mean(capacity_busiest(p, t->index), "busiest_load") > 1)
         add_remark(list, "Warning: the requirements allow the busiest %s to be overloaded at "
@@ -237,7 +244,8 @@ static void remark_on_search(remark_list *list, const capacity_policy *p, bool i
     if (p->stated.found && is_decisive)
         remark_on_worst_run(list, p, t);
     if (beyond != t && !beyond->stated.is_significant)
-        add_remark(list, "More replications might show that %s will do%s too.", beyond->value,
+        add_remark(list, "More replications might show that %s would do%s too.",
+                   named_try(list, beyond),
                    !q->crashes ? "" : t->recovery ? " after a crash" : " for a planned outage");
     warn_of_doubts(list, p, t);
     end_search_remarks(list);
@@ -245,8 +253,8 @@ static void remark_on_search(remark_list *list, const capacity_policy *p, bool i
 
 /* ---- the crash ------------------------------------------------------------------------------- */
 
-/* "2, the crash of madrid leaves the busiest anchor at 107 % and a lasting loss of 3.1 %. The
- * outage, which does not count, lasts 5 s, and the requirements hold again after 12 min." */
+/* "2 anchors, the crash of madrid leaves the busiest anchor at 107 % and a lasting loss of 3.1 %.
+ * The outage, which does not count, lasts 5 s, and the requirements hold again after 12 min." */
 static const char *aftermath_text(const capacity_question *q, const capacity_try *t)
 {
     const capacity_recovery *r = t->recovery;
@@ -260,7 +268,7 @@ static const char *aftermath_text(const capacity_question *q, const capacity_try
                          rounded_time_text(r->outage_s), rounded_time_text(r->longest_outage_s));
     return analysis_print(
         "%s, the crash of %s leaves %sa lasting loss of %s. The outage, which does not count, "
-        "lasts %s the requirements %s.", t->value, t->failure->name,
+        "lasts %s the requirements %s.", capacity_named_value(q, t->value), t->failure->name,
         isnan(load) ? "" : analysis_print("the busiest %s at %s and ", capacity_noun(q),
                                           capacity_load_text(load)),
         mean_share_text(t, "loss_ratio"), outage, again);
@@ -279,7 +287,8 @@ static void remark_on_failed_crash(remark_list *list, guint policy)
     g_autofree char *bottleneck = capacity_bottleneck(p);
     if (capacity_is_due_to_policy(p, nearest))
         add_remark(list, "The policy is the cause: even with %s, it loads one %s to %s after the "
-                   "crash, while all together are at %s.", nearest->value, capacity_noun(q),
+                   "crash, while all together are at %s.", named_try(list, nearest),
+                   capacity_noun(q),
                    capacity_load_text(capacity_mean(nearest, "busiest_load")),
                    capacity_load_text(nearest->network->load));
     else if (bottleneck)
