@@ -114,15 +114,28 @@ def default_of(variants: list[Key]) -> str:
     return "not set" if key["default"] in ("", "not set") else f"`{key['default']}`"
 
 
+def allowed_of(variants: list[Key]) -> str:
+    """Return the values that a key accepts under at least one policy or model."""
+    expected, limits = variants[0]["expected"], variants[0]["range"] or ""
+    if expected.startswith("one of "):
+        return ", ".join(dict.fromkeys(choice for key in variants for choice
+                                       in key["expected"].removeprefix("one of ").split(", ")))
+    if expected == "on or off":
+        return "on or off"
+    # `unlimited` is stored as 0, so a range that starts at 0 accepts this word, but not the number.
+    if "`unlimited`" in expected and (found := re.fullmatch(r"(?:at least )?0 \S+(?: to (.*))?",
+                                                            limits)):
+        return f"above 0, up to {found[1]}, or unlimited" if found[1] else "above 0, or unlimited"
+    return limits
+
+
 def key_row(variants: list[Key], all_policies: set[str]) -> list[str]:
     """Return the cells of a key, given its entry for each policy or model that has it."""
     key, families = variants[0], families_of(variants)
     meaning = key["help"]
     if key["with"] and set(families) != all_policies:
         meaning += "; only for " + ", ".join(f"`{name}`" for name in families)
-    is_choice = key["expected"].startswith("one of") or key["expected"] == "on or off"
-    allowed = key["expected"].removeprefix("one of ") if is_choice else key["range"] or ""
-    return [f"`{key['name']}`", default_of(variants), prose(meaning), prose(allowed)]
+    return [f"`{key['name']}`", default_of(variants), prose(meaning), prose(allowed_of(variants))]
 
 
 def defaults_by_policy(variants: list[Key]) -> list[str]:

@@ -21,22 +21,28 @@ static const sim_key keys[] = {
       "ike: negotiated by IKEv2 before the first Binding Update to an agent",
       .choices = setup_names),
     I(sa_state, "sa-state", CHOICE, "?lost",
-      "state of an agent's security associations after a failover or a crash. synchronised: up to "
-      "date; behind: with the counters of the last synchronisation; lost: unknown. If not given, "
-      "lost with ike, otherwise synchronised",
+      "what an agent knows of the nodes' security associations after a failover or a restart. "
+      "synchronised: everything; behind: outdated sequence numbers, so nodes drop its packets as "
+      "replays for a while; lost: nothing, so nodes must repeat IKE. If not given, lost with "
+      "sa-setup = ike, otherwise synchronised",
       .choices = state_names),
     KEY(model_ipsec_config, sync_ns, "sync-interval", TIME, "10 s",
-        "interval of state synchronisation, for sa-state = behind", 1e6, YEAR,
+        "for sa-state = behind: interval at which ESP sequence numbers are copied to the other "
+        "agents. A longer one leaves them further behind after a failover, so more packets are "
+        "dropped as replays", 1e6, YEAR,
         .idle = "ipsec=off; sa-state=synchronised,lost"),
     I(return_routability, "return-routability", BOOL, "on",
-      "protect Home Test Init and Home Test in tunnel mode between node and agent, by a second "
-      "pair of associations"),
+      "also protect the signalling of route optimisation (Home Test Init and Home Test) with ESP "
+      "between node and agent. This takes a second pair of security associations per node"),
     I(payload, "payload", BOOL, "off",
       "also protect the application traffic in the tunnels between node and agent with ESP"),
-    I(iv, "iv-bytes", INT, "16", "size of the initialisation vector; AES-CBC has 16", 0, 32),
-    I(icv, "icv-bytes", INT, "12", "size of the integrity check value; HMAC-SHA1-96 has 12", 0, 64),
+    I(iv, "iv-bytes", INT, "16", "bytes that the initialisation vector adds to each ESP packet; "
+      "AES-CBC has 16", 0, 32),
+    I(icv, "icv-bytes", INT, "12", "bytes that the integrity check value adds to each ESP packet; "
+      "HMAC-SHA1-96 has 12", 0, 64),
     I(block, "block-bytes", INT, "16",
-      "ESP pads to a multiple of this; NULL encryption has 4", 4, 64),
+      "block size of the cipher in bytes, to a multiple of which ESP pads each packet; AES has 16, "
+      "and NULL encryption 4", 4, 64),
     I(per_packet_ns, "per-packet", TIME, "10 us",
       "processing time of an ESP packet at an agent, in either direction", 0, 1e10,
       .scaling = SIM_SCALING_WORK),
@@ -45,24 +51,29 @@ static const sim_key keys[] = {
     IKE(init_size, "ike-init-size", BYTES, "420 B", "size of an IKE_SA_INIT message", 52, 1232),
     IKE(auth_size, "ike-auth-size", BYTES, "300 B", "size of an IKE_AUTH message", 52, 1232),
     IKE(child_size, "ike-child-size", BYTES, "220 B",
-      "size of a CREATE_CHILD_SA message; each further pair of security associations takes a "
-      "request and a response", 52, 1232),
+      "size of a CREATE_CHILD_SA request or response, with which IKE sets up each pair of security "
+      "associations after the first", 52, 1232),
     IKE(cookie_size, "ike-cookie-size", BYTES, "92 B",
-      "size of a response that requests a cookie", 52, 1232),
+      "size of the IKE response with which a busy agent asks a node to repeat its request with a "
+      "cookie, a defence against floods", 52, 1232),
     IKE(init_ns, "ike-init-time", TIME, "2 ms",
       "processing time of an IKE_SA_INIT at an agent (Diffie-Hellman)", 1, 1e11),
     IKE(auth_ns, "ike-auth-time", TIME, "4 ms",
       "processing time of an IKE_AUTH (signatures)", 1, 1e11),
-    IKE(child_ns, "ike-child-time", TIME, "500 us", "processing time of a CREATE_CHILD_SA",
+    IKE(child_ns, "ike-child-time", TIME, "500 us",
+        "time that an agent takes to process a CREATE_CHILD_SA request, with which IKE sets up "
+        "each pair of security associations after the first",
         1, 1e11),
     IKE(timeout_ns, "ike-timeout", TIME, "1 s",
       "time until an unanswered IKE request is retransmitted; doubles each time", 1e6, 1e12),
     IKE(tries, "ike-tries", INT, "6",
       "unanswered requests before an IKE exchange is abandoned", 1, 30),
     IKE(half_open, "ike-half-open", INT, "100",
-      "number of half-open handshakes at which an agent starts to request cookies", 0, 4e9),
+      "number of half-open (begun but unfinished) IKE handshakes from which an agent demands a "
+      "cookie of each new node. This defence against floods costs the node a round trip", 0, 4e9),
     IKE(half_open_ns, "ike-half-open-time", TIME, "30 s",
-      "timeout of a half-open handshake", 1e6, YEAR),
+      "time after which an agent discards an IKE handshake that a node has begun but not finished",
+      1e6, YEAR),
     IKE(queue_packets, "ike-queue-limit", PACKETS, "1000 packets",
       "limit of an agent's queue of IKE requests", 0, NO_MAX),
 };

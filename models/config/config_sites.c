@@ -13,8 +13,8 @@
 static const sim_key site_keys[] = {
     X(agents, "agents", STRING, "",
       "home agents at this site: their names, as a list or a range such as gw1-gw4, or their "
-      "number: 2 in [site lyon] creates lyon0 and lyon1. A number extends or cuts a list of names "
-      "that it overrides"),
+      "number: 2 in [site lyon] creates lyon0 and lyon1. If a number overrides a list of names, "
+      "that list is extended or cut"),
     X(cells, "cells", STRING, "", "access routers at this site, by number, such as 0-2, 5"),
     X(backhaul.delay_ns, "delay", TIME, "4 ms",
       "one-way delay between the site and the core. Packets between a node and an agent of the "
@@ -46,9 +46,11 @@ const sim_group model_site_group = {
     .named = true};
 
 static const sim_key distance_keys[] = {
-    KEY(model_distance_config, between, "between", STRING, "", "two sites, as `lyon, nice`"),
+    KEY(model_distance_config, between, "between", STRING, "",
+        "the two sites between which this section sets the delay, such as `lyon, nice`"),
     KEY(model_distance_config, delay_ns, "delay", TIME, "4 ms",
-        "one-way delay between the two sites; replaces the sum of their delays and core-delay",
+        "one-way delay between the two sites. Without this section, it is the delay from one site "
+        "to the core network, across it, and on to the other site",
         0, 1e11),
 };
 

@@ -30,21 +30,27 @@ static const sim_key threat_keys[] = {
     T(at_ns, "at", MOMENT, "0 s", "time at which the attack starts", 0, YEAR),
     T(until_ns, "until", MOMENT, "?0 s",
       "time at which the attack ends; not given: at the end of the run", 0, YEAR),
-    T(rate, "rate", PER_S, "1 /s", "message rate of the attacker", 1, 1e5 * RATE_UNIT),
-    T(answers, "answers", BOOL, "off", "for phantom-agent: it acknowledges Binding Updates, so "
-      "nodes believe that they are registered"),
+    T(rate, "rate", PER_S, "1 /s", "rate at which the attacker sends its forged messages",
+      1, 1e5 * RATE_UNIT),
+    T(answers, "answers", BOOL, "off", "for kind = phantom-agent: the fake home agent acknowledges "
+      "Binding Updates, so nodes believe that they are registered; off: it ignores them, and the "
+      "nodes time out"),
     T(target, "target", STRING, "nobody",
       "name of an agent, or nobody. For forged-switch, the agent to which nodes are sent (nobody: "
       "an unused address). For forged-binding, the agent whose nodes are hijacked, and for floods, "
       "the victim (nobody: all agents)"),
     T(name_of, "name-of", STRING, "",
-      "for phantom-agent: the real agent whose address it spoofs; empty: it uses its own"),
+      "for kind = phantom-agent: name of the real agent whose address the fake home agent spoofs; "
+      "empty: it uses an address of its own"),
     T(message, "message", CHOICE, "dhaad-reply",
-      "for forged-switch: the draft's switch message, or that of RFC 5142",
+      "for kind = forged-switch: the message that the attacker forges to make nodes change agent. "
+      "dhaad-reply: the draft's unsolicited DHAAD reply; home-agent-switch: that of RFC 5142",
       .choices = message_names),
     T(admits_ppm, "admits", SHARE, "0 %",
-      "for false-load: percentage of its true load that the agent reports", 0, 1e6),
-    T(prefixes, "prefixes", INT, "1", "number of /64 source prefixes of a flood", 1, 65536),
+      "for kind = false-load: percentage of its true load that the lying agent reports; a lower "
+      "value attracts more nodes", 0, 1e6),
+    T(prefixes, "prefixes", INT, "1", "number of /64 prefixes over which a flood spreads its "
+      "source addresses; more prefixes weaken a rate limit per prefix", 1, 65536),
 };
 #undef X
 
@@ -54,25 +60,31 @@ static const sim_key defence_keys[] = {
       "RA Guard: the home link's switch accepts Router Advertisements only from routers and agents "
       "(RFC 6105)"),
     D(switch_in_esp, "switch-in-esp", BOOL, "off",
-      "nodes accept only switch messages protected by ESP; agents send Home Agent Switch "
-      "regardless of switch-message"),
+      "nodes obey an order to change agent only if IPsec (ESP) protects it, which defeats forged "
+      "orders. Agents then send Home Agent Switch (RFC 5142), whatever switch-message says"),
     D(plausible_load, "plausible-load", BOOL, "off",
       "agents stop reassigning nodes to an agent whose load reports do not reflect the nodes "
       "already sent to it"),
     D(dhaad_limit, "dhaad-limit", CHOICE, "address",
-      "scope of the rate limit on DHAAD replies: per address (3 /s), or also per /64 prefix "
-      "(dhaad-rate)",
+      "how an agent limits its replies to requests for the list of agents (DHAAD), against floods. "
+      "address: 3 per second for each source address; prefix: also dhaad-rate for each /64 source "
+      "prefix",
       .choices = limit_names),
     D(dhaad_rate, "dhaad-rate", PER_S, "100 /s",
-      "rate limit on DHAAD replies per /64 prefix, with dhaad-limit = prefix",
+      "for dhaad-limit = prefix: most requests for the list of agents (DHAAD) that an agent "
+      "answers per second for one /64 source prefix",
       RATE_UNIT, 1e6 * RATE_UNIT),
     D(send, "send", BOOL, "off",
       "Secure Neighbor Discovery (SEND, RFC 3971): agents sign their messages and ignore "
       "advertisements without a certificate; only overhead and processing time are modelled"),
-    D(send_key, "send-key", INT, "2048", "RSA key length in bits, for send", 1024, 4096),
-    D(sign_ns, "send-sign-time", TIME, "1 ms", "processing time to create a signature", 0, 1e10),
+    D(send_key, "send-key", INT, "2048", "RSA key length in bits for Secure Neighbor Discovery "
+      "(send = on); a longer key makes the signed messages larger", 1024, 4096),
+    D(sign_ns, "send-sign-time", TIME, "1 ms",
+      "time that an agent takes to sign a message, with Secure Neighbor Discovery (send = on)",
+      0, 1e10),
     D(verify_ns, "send-verify-time", TIME, "30 us",
-      "processing time to verify a signature", 0, 1e10),
+      "time that an agent takes to verify a signature, with Secure Neighbor Discovery (send = on)",
+      0, 1e10),
 };
 
 const sim_group model_threat_group = {

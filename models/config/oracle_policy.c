@@ -3,7 +3,9 @@
 #include "models/config/oracle_policy.h"
 
 static const mip6_key keys[] = {
-    {"interval", "interval at which the oracle assigns all nodes again, in whole seconds",
+    {"interval", "interval, in whole seconds, at which the oracle assigns all nodes again. The "
+     "oracle is an ideal central controller that knows future traffic; a shorter interval follows "
+     "changes more closely",
      MIP6_UNIT_NS, MIP6_SECOND_NS, 86400 * MIP6_SECOND_NS,
      {10 * MIP6_SECOND_NS, 10 * MIP6_SECOND_NS, 10 * MIP6_SECOND_NS},
      offsetof(model_oracle_config, interval_ns), NULL},

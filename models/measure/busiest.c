@@ -31,7 +31,9 @@ static const model_metric rows[] = {
              "link" IN_PERIOD,
      .undefined = "[correspondents] has no `rate`"},
     {"lasting_link_load", "mean load of busiest link", "1", LOAD,
-     .help = "offered utilisation of the busiest link of any kind, mean over the run",
+     .help = "offered utilisation of the busiest link, averaged over the run. Backhaul, access, "
+             "correspondent and home links count, but agents do not; above 100 %, the link is "
+             "permanently overloaded",
      .undefined = "no link has a `rate`"},
     {"busiest_load", "busiest period", "1", LOAD, .per_agent = true,
      .help = "offered utilisation of this agent" IN_PERIOD,

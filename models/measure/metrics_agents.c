@@ -9,23 +9,27 @@ static const model_metric rows[] = {
      .help = "tunnel traffic offered to this agent while it was in service",
      .undefined = "it was never in service"},
     {"offered_load", "offered load", "1", .per_agent = true, .scaling = MODEL_INVARIANT,
-     .help = "offered utilisation of this agent (1 is saturation): load_bps divided by its "
-             "capacity, plus the per-packet processing time; or its packet rate divided by "
-             "`capacity-packets`, if that is more",
+     .help = "fraction of the time that this agent would need to forward all tunnel traffic "
+             "offered to it, including the processing time per packet; above 1, it is overloaded. "
+             "With a limit in packets per second, the tighter limit counts",
      .undefined = "it was never in service, or its capacity is unlimited"},
     {"capacity_bps", "capacity", "bit/s", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "bit rate that this agent can forward, not counting the processing time per packet; "
              "with `capacity-packets`, for packets of the scenario's mean size",
      .undefined = "it is unlimited"},
     {"limit_pps", "packet rate limit", "1/s", .per_agent = true, .scaling = MODEL_INVARIANT,
-     .help = "`capacity-packets` of this agent", .undefined = "it has no such limit"},
+     .help = "most packets per second that this agent can forward, as set by the key "
+             "`capacity-packets`",
+     .undefined = "it has no such limit"},
     {"limit_bps", "bit rate limit", "bit/s", .per_agent = true, .scaling = MODEL_INVARIANT,
-     .help = "for an agent with `capacity-packets`: its other limit, the bit rate given by "
-             "`capacity`",
-     .undefined = "it has no `capacity-packets`, or no other limit"},
+     .help = "most bits per second that this agent can forward, as set by the key `capacity`. It "
+             "is recorded only if the agent also has a limit in packets per second "
+             "(`capacity-packets`)",
+     .undefined = "it lacks one of the two limits"},
     {"packet_cost", "cost of a packet", "bytes", .per_agent = true, .scaling = MODEL_INVARIANT,
-     .help = "per-packet processing time, expressed as the bytes that this agent could forward in "
-             "that time"},
+     .help = "this agent's processing time per packet (the key `per-packet`), expressed as the "
+             "bytes that it could forward in that time. Its load counts each packet as that much "
+             "longer"},
     {"peak_queue_packets", "peak queue", "packets", .per_agent = true, .better = -1,
      .help = "maximum queue length of this agent in packets"},
     {"peak_queue_bytes", "peak queue in bytes", "bytes", .per_agent = true, .better = -1,

@@ -10,14 +10,18 @@
 
 static const model_metric rows[] = {
     {"unserved_share", "nodes without service", "1", .better = -1, .share = true,
-     .help = "unavailability: fraction of node time in which a node's agent has no binding to its "
-             "current address, sampled every second; only with an attack or an enabled defence",
+     .help = "unavailability: mean fraction of the nodes that cannot be reached because their "
+             "agent has no binding for their current address, sampled every second. It is recorded "
+             "only with an attack or an enabled defence",
      .undefined = NO_NODE},
     {"unserved_peak", "peak without service", "1", .better = -1, .share = true,
-     .help = "maximum fraction of nodes without a valid binding in any second",
+     .help = "largest fraction of the nodes that, in the same second, could not be reached because "
+             "their agent had no binding for their current address. It is recorded only with an "
+             "attack or an enabled defence",
      .undefined = NO_NODE},
     {"unserved_after", "unserved after an attack", "s", .better = -1,
-     .help = "time that nodes were without a valid binding, summed over nodes",
+     .help = "lasting harm of an attack: time for which nodes still had no valid binding at their "
+             "agent after the attack had ended, summed over nodes",
      .from = "the end of the last attack",
      .undefined = "there was no attack, or the last one lasted to the end"},
     {"threat_packets", "attack packets", "packets",
@@ -30,7 +34,8 @@ static const model_metric rows[] = {
              "one cause",
      .from = MODEL_WHOLE_RUN},
     {"send_messages", "signed messages", "packets",
-     .help = "neighbour discovery messages that agents signed, with send = on",
+     .help = "Neighbor Discovery messages that agents signed, with Secure Neighbor Discovery (send "
+             "= on in [defence])",
      .from = MODEL_WHOLE_RUN},
     {"send_overhead_bytes", "bytes of signatures", "bytes", .better = -1,
      .help = "bytes that signatures added to neighbour discovery messages",

@@ -22,10 +22,12 @@ static const sim_key keys[] = {
     K(leave_ns, "leave", CLOCK, "08:00", "time of day at which the first nodes go to work"),
     K(return_ns, "return", CLOCK, "17:00", "time of day at which the first nodes go home"),
     K(spread_ns, "spread", TIME, "1 h",
-      "nodes leave at random times within this window, drawn again for each journey", 0, 4.32e13),
+      "length of the rush hour: each node sets out at a random time within this window after "
+      "`leave` and after `return`", 0, 4.32e13),
     K(speed_mm_s, "speed", SPEED, "30 km/h", "speed of all nodes", 1, 1e7),
     K(centre_mm, "centre", LENGTH, "0 m",
-      "side length of the square, in the middle of the area, that contains all workplaces",
+      "side length of the square, in the middle of the area, that contains all workplaces; 0 m: "
+      "all nodes work at one point",
       0, 1e12),
 };
 

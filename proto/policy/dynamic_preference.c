@@ -62,8 +62,9 @@ static uint16_t dynamic_preference(const mip6_view *view, uint16_t configured)
 
 static const mip6_key keys[] = {
     {"acceptable-nodes",
-     "an agent lowers its preference as its queue grows, and as its number of nodes approaches "
-     "this value; 0: only the queue counts",
+     "number of nodes at which an agent counts as full. An agent advertises a lower preference, "
+     "and so attracts fewer new nodes, as its node count approaches this value or as its queue "
+     "grows; 0: only the queue counts",
      MIP6_UNIT_NONE, 0, 1000000000, {0, 0, 0}, offsetof(preference_config, acceptable), NULL},
 };
 

@@ -42,11 +42,12 @@ static mip6_choice threshold_look(const mip6_view *view)
 }
 
 static const mip6_key keys[] = {
-    {"high", "high watermark: an agent whose queue exceeds this percentage of the reference "
-     "reassigns nodes",
+    {"high", "high watermark: an agent reassigns nodes while its queue exceeds this percentage of "
+     "reference-packets, which is 100 packets by default. A higher value tolerates longer queues",
      MIP6_UNIT_PPM, 0, 1000000, {400000, 400000, 400000}, offsetof(threshold_config, high_ppm),
      NULL},
-    {"low", "low watermark: an agent whose queue is below this percentage may receive nodes",
+    {"low", "low watermark: an agent may receive nodes while its queue is below this percentage of "
+     "reference-packets, which is 100 packets by default. With a higher value, more agents qualify",
      MIP6_UNIT_PPM, 0, 1000000, {200000, 200000, 200000}, offsetof(threshold_config, low_ppm),
      NULL},
 };
