@@ -179,9 +179,46 @@ static GArray *choose_log_tics(const analysis_plot *p, const log_axis *a)
     return tics;
 }
 
+/* Two labels do not show that an axis is logarithmic. If no regular pattern has room, the first
+ * and last round values get a label, and the one nearest to the middle between them. */
+static GArray *three_label_tics(const log_axis *a)
+{
+    GArray *tics = decade_tics(a, 1, "");
+    if (count_labels(tics) < FEWEST_LOG_LABELS) {
+        g_array_unref(tics);
+        tics = decade_tics(a, 1, "25");
+    }
+    if (count_labels(tics) < FEWEST_LOG_LABELS) {
+        g_array_unref(tics);
+        tics = even_tics(a);
+    }
+    const log_tic *first = NULL, *last = NULL, *middle = NULL;
+    ANALYSIS_EACH_IN(const log_tic, tic, tics) {
+        first = first || !*tic->text ? first : tic;
+        last = *tic->text ? tic : last;
+    }
+    double least = INFINITY;
+    ANALYSIS_EACH_IN(const log_tic, tic, tics) {
+        if (!first || !*tic->text || tic == first || tic == last)
+            continue;
+        const double distance = fabs(log(tic->value / first->value * tic->value / last->value));
+        middle = distance < least ? tic : middle;
+        least = fmin(least, distance);
+    }
+    ANALYSIS_EACH_IN(log_tic, tic, tics)
+        if (tic != first && tic != middle && tic != last)
+            tic->text = "";
+    return tics;
+}
+
 void analysis_plot_log(analysis_plot *p, char axis, double low, double high)
 {
-    g_autoptr(GArray) tics = choose_log_tics(p, &(log_axis){axis, low, high});
+    const log_axis range = {axis, low, high};
+    g_autoptr(GArray) tics = choose_log_tics(p, &range);
+    if (count_labels(tics) < FEWEST_LOG_LABELS) {
+        g_array_unref(tics);
+        tics = three_label_tics(&range);
+    }
     analysis_plot_add(p, "set logscale %c; set %crange [%s:%s]", axis, axis,
                       number_text("%.6g", low), number_text("%.6g", high));
     g_string_append_printf(p->script, "set %ctics (", axis);

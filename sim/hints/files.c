@@ -49,6 +49,21 @@ static char *refuse_scenario(const sim_syntax *command, const char *path)
                            "%s`, which writes %s", path, sim_cli_quote(path), results);
 }
 
+/* A results file is usually named after its scenario. */
+static char *refuse_results(const sim_syntax *command, const char *path)
+{
+    g_autofree char *name = g_path_get_basename(path);
+    if (g_str_has_suffix(name, ".db"))
+        *strrchr(name, '.') = '\0';
+    g_autofree char *file = g_strconcat(name, ".ini", NULL);
+    const char *scenario = g_file_test(file, G_FILE_TEST_EXISTS) ? file : name;
+    g_autofree char *advice = sim_hint_is_scenario(scenario)
+        ? g_strdup_printf(": try `mip6sim %s %s`", command->name, sim_cli_quote(scenario))
+        : g_strdup("");
+    return g_strdup_printf("`%s` is a results file, not a scenario%s. `compare`, `plot`, `report`, "
+                           "`watch` and `explain` read results", path, advice);
+}
+
 /* Suggest a file with a similar name, in the same folder or in results/. */
 static char *refuse_missing_results(const char *path)
 {
@@ -119,8 +134,7 @@ char *sim_hint_file(const sim_syntax *command, const char *path)
     const bool takes_results = strstr(command->arguments, "DB") != NULL;
     const bool takes_scenario = sim_syntax_option(command, "set") != NULL;
     if (takes_scenario && !takes_results && sim_hint_is_database(path))
-        return g_strdup_printf("`%s` is a results file, not a scenario. `compare`, `plot`, "
-                               "`report` and `explain` read results", path);
+        return refuse_results(command, path);
     if (takes_results && !takes_scenario && sim_hint_is_scenario(path))
         return refuse_scenario(command, path);
     if (!takes_results && !takes_scenario)

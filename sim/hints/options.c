@@ -204,6 +204,13 @@ static char *unknown_option_hint(const sim_command_line *line, const char *optio
 {
     const char *name = spelt_out(option + strspn(option, "-"));
     const char *advice = sim_hint_substitute(line->command, option);
+    const bool is_axis = advice && strcmp(line->command->name, "sweep") == 0 &&
+                         strstr(advice, "[sweep]") && value &&
+                         g_regex_match_simple("^[\\w -]+\\.[\\w-]+=.", value, 0, 0);
+    if (is_axis) {
+        g_autofree char *axis = g_strconcat("sweep.", value, NULL);
+        return g_strconcat("; write --set ", sim_cli_quote(axis), NULL);
+    }
     if (advice)
         return g_strconcat("; ", advice, NULL);
     if (*name == '\0')

@@ -107,6 +107,9 @@ static bool check_utf8(const GString *text, const char *file, GPtrArray *errors)
     const char *end;
     if (g_utf8_validate_len(text->str, text->len, &end))
         return true;
+    if (g_str_has_prefix(text->str, "SQLite format 3"))
+        return sim_lines_error(errors, SIM_ERROR_BAD, file, 1, "is a results file, not a scenario: "
+                               "name the scenario's .ini file");
     int line = 1;
     for (const char *p = text->str; p < end; p++)
         line += *p == '\n';

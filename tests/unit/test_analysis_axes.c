@@ -6,9 +6,9 @@
 #include "analysis/figures/plot_draw.h"
 
 /* The number of labelled tics within the range of a logarithmic axis. */
-static int count_log_labels(double low, double high)
+static int count_log_labels(double low, double high, int pixels)
 {
-    analysis_plot p = {.script = g_string_new(NULL)};
+    analysis_plot p = {.script = g_string_new(NULL), .panel.right = pixels};
     analysis_plot_log(&p, 'x', low, high);
     g_autofree char *script = g_string_free(p.script, FALSE);
     g_autoptr(GRegex) tic = g_regex_new("[( ]'[^',]+' ([-+.e0-9]+)", 0, 0, NULL);
@@ -28,7 +28,7 @@ Test(analysis_axes, a_logarithmic_axis_has_three_to_twelve_labels)
     for (int i = 0; i < 2000; i++) {
         const double low = pow(10, g_rand_double_range(random, -7, 5));
         const double high = low * pow(10, g_rand_double_range(random, 0.02, i % 2 ? 3 : 12));
-        const int labels = count_log_labels(low, high);
+        const int labels = count_log_labels(low, high, g_rand_int_range(random, 60, 900));
         cr_assert(labels >= 3 && labels <= 12, "%d labels from %g to %g", labels, low, high);
     }
 }
