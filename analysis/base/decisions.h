@@ -17,7 +17,8 @@
 #define ANALYSIS_BY_QUEUE \
     "CASE WHEN policy GLOB 'assign:*' THEN policy NOT GLOB 'assign:least-sessions*'" \
     " WHEN branch = 'count-top' THEN 0" \
-    " WHEN branch = 'quota' THEN policy || '+' GLOB 'fair[:+]*' OR policy || '+' GLOB 'near[:+]*'" \
+    " WHEN policy || '+' GLOB 'fair[:+]*' OR policy || '+' GLOB 'near[:+]*' THEN 1" \
+    " WHEN branch = 'quota' THEN 0" \
     " WHEN branch = 'first-bu' THEN coalesce(max(own_queue, target_queue) / 655.35 >=" \
     "  (SELECT CAST(value AS REAL) FROM run_param p WHERE p.run_id = run.run_id" \
     "   AND key = 'policy.light'), 0)" \

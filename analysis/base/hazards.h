@@ -5,13 +5,16 @@
 
 #include "analysis/base/results.h"
 
+/* A condition on table `note`: many packets of the run passed no agent. */
+#define ANALYSIS_IS_BYPASS "text GLOB 'delays are those of tunnelled*'"
+
 /* A condition on table `note`. These are the notes of models/hazards.c, and that of models/world.c
  * about nodes that a reassignment leaves without an agent. */
 #define ANALYSIS_IS_HAZARD                                                                  \
     "(text GLOB 'reassignments were ordered*' OR text GLOB 'home agent discovery stalled*'" \
     " OR text GLOB 'the start may bias*' OR text GLOB 'the results are unreliable*'"        \
     " OR text GLOB 'the backhaul of site*' OR text GLOB 'reassigned nodes lose their*'"     \
-    " OR text GLOB 'delays are those of tunnelled*' OR text GLOB 'the oracle is no ideal*'" \
+    " OR " ANALYSIS_IS_BYPASS " OR text GLOB 'the oracle is no ideal*'"                     \
     " OR text GLOB 'agents refused sessions at max-bindings*'"                              \
     " OR text GLOB 'the policy takes capacities*' OR text GLOB 'packet gaps are rounded*')"
 

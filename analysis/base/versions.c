@@ -25,10 +25,18 @@ typedef struct settings {
     const char *all, *fixed;
 } settings;
 
+bool analysis_key_matches(const char *pattern, const char *key)
+{
+    const char *any_name = strstr(pattern, " *.");
+    g_autofree char *unnamed = any_name
+        ? g_strdup_printf("%.*s%s", (int)(any_name - pattern), pattern, any_name + 2) : NULL;
+    return g_pattern_match_simple(pattern, key) || g_strcmp0(unnamed, key) == 0;
+}
+
 bool analysis_is_swept(const char *swept, const char *swept_value, const char *key,
                        const char *value)
 {
-    return g_pattern_match_simple(swept, key) ||
+    return analysis_key_matches(swept, key) ||
            (strchr(key, ' ') && strcmp(analysis_key_name(swept), analysis_key_name(key)) == 0 &&
             g_strcmp0(swept_value, value) == 0);
 }

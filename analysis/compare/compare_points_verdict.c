@@ -39,6 +39,17 @@ static char *points_with(const GPtrArray *points, guint policy, analysis_standin
     return g_string_free(out, FALSE);
 }
 
+/* Why the first of the differences that do not count is biased, as a sentence. */
+static const char *first_bias(const GPtrArray *points, guint policy)
+{
+    ANALYSIS_EACH(const analysis_point, point, points)
+        ANALYSIS_EACH(const analysis_compared, m, point->c->metrics)
+            if (analysis_standing_of(point->c, m, policy) == ANALYSIS_FLATTERED)
+                return analysis_print("The reason for %s at %s is that %s", m->words,
+                                      point_name(point), analysis_flattered(point->c, m, policy));
+    return "";
+}
+
 /* Might the difference matter, although no test has shown it? */
 static bool might_matter(const analysis_comparison *c, const analysis_compared *m, guint policy)
 {
@@ -128,8 +139,7 @@ void analysis_points_verdict(const GPtrArray *points, guint policy, GString *out
     if (*worse)
         g_string_append_printf(out, "Worse: %s.\n", worse);
     if (*biased)
-        g_string_append_printf(out, "Not counted, since the policy with the better value "
-                               ANALYSIS_BIASES ": %s.\n", biased);
+        g_string_append_printf(out, "Not counted: %s. %s.\n", biased, first_bias(points, policy));
     bool any = *better || *worse || *biased;
     if (*open)
         g_string_append_printf(out, "Too few replications (%s) to decide %s. The largest "

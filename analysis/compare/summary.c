@@ -622,7 +622,7 @@ static void put_failure_remarks(const table *t)
         if (idle)
             analysis_format_wrap(t->out, analysis_print("%s.", idle));
     }
-    if (!t->style->brief && analysis_any(t->results,
+    if (!t->style->brief && analysis_scale_of(t->results, t->ids) <= 1 && analysis_any(t->results,
             "SELECT 1 FROM failure WHERE run_id IN (%s) GROUP BY run_id HAVING count(*) > 1",
             t->ids))
         analysis_format_wrap(t->out, "Nodes hit by failures, and nodes without loss, count once "

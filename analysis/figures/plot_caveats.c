@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
+#include "analysis/base/hazards.h"
 #include "analysis/base/idle_failure.h"
 #include "analysis/base/losses.h"
 #include "analysis/base/omitted.h"
@@ -53,6 +54,10 @@ void analysis_plot_tell_load(analysis_plot *p)
     const char *note = analysis_estimated_load_note(p->results, p->ids);
     if (note)
         analysis_plot_warn(p, "%s", note);
+    if (analysis_any(p->results, "SELECT 1 FROM note WHERE run_id IN (%s) AND " ANALYSIS_IS_BYPASS,
+                     p->ids))
+        analysis_plot_warn(p, "Load excludes the traffic that bypassed the agents, by route "
+                              "optimisation or at home");
     note = analysis_unbound_load_note(p->results, p->ids);
     if (note)
         analysis_plot_warn(p, "%s", note);
@@ -124,7 +129,7 @@ const char *analysis_plot_full_tables(analysis_plot *p, int64_t run_id)
         const double stale = sqlite3_column_double(s, 1), held = sqlite3_column_double(s, 2);
         if (agents > 0)
             text = analysis_print("%d agent%s reached max-bindings", agents, agents > 1 ? "s" : "");
-        if (stale <= 0)
+        if (stale < 0.5)
             continue;
         text = analysis_print("%s, with on average %.3g of %.3g bindings stale", text, stale, held);
         analysis_plot_warn(p, "Stale bindings, whose nodes have left or use another agent, are not "

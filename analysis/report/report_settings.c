@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/setting.h"
+#include "analysis/base/versions.h"
 #include "analysis/report/report_html.h"
 
 /* Keys that do not shape the results, or that report_scenario.c and report_methods.c describe in
@@ -189,7 +190,7 @@ static void add_setting(GPtrArray *all, GHashTable *known, setting found, const 
 static bool is_varied_key(const GPtrArray *varied, const char *key)
 {
     ANALYSIS_EACH(const char, pattern, varied)
-        if (g_pattern_match_simple(pattern, key))
+        if (analysis_key_matches(pattern, key))
             return true;
     return false;
 }
