@@ -20,6 +20,13 @@ static bool is_redundancy_message(unsigned message)
     return message == MIP6_MSG_VRRP || (message >= MIP6_MSG_PEER_HELLO && message < MIP6_MSG_IKE);
 }
 
+static void count_dropped_message(model_dropped_signalling *dropped, unsigned message)
+{
+    dropped->updates += message == MIP6_MSG_BU;
+    dropped->acknowledgements += message == MIP6_MSG_BA;
+    dropped->redundancy += is_redundancy_message(message);
+}
+
 static void count_early_drops(model_weaknesses *counts, const sim_packet *batch, int64_t warm_up_ns)
 {
     const int64_t step_ns = batch->past_us * INT64_C(1000);
@@ -40,9 +47,9 @@ void model_weaknesses_lost(model_weaknesses *counts, const sim_packet *packet, u
         count_early_drops(counts, packet, warm_up_ns);
         return;
     }
-    counts->dropped_updates += packet->message == MIP6_MSG_BU;
-    counts->dropped_acknowledgements += packet->message == MIP6_MSG_BA;
-    counts->dropped_redundancy += is_redundancy_message(packet->message);
+    count_dropped_message(&counts->signalling, packet->message);
+    if (cause == MODEL_CAUSE_LINK_FULL)
+        count_dropped_message(&counts->signalling_at_links, packet->message);
 }
 
 size_t model_weaknesses_pairs(const model_settings *s)
@@ -67,15 +74,16 @@ void model_weaknesses_traced(model_weaknesses *counts, const model_places *place
         }
 }
 
-/* Have full queues spoilt more than this share of the registrations? A few dropped messages of a
+/* Have these drops spoilt more than this share of the registrations? A few dropped messages of a
  * redundancy protocol suffice, since three in a row cause a failover. */
-static bool drops_signalling(const model_weaknesses *counts, double share)
+static bool spoils_signalling(const model_weaknesses *counts,
+                              const model_dropped_signalling *dropped, double share)
 {
     enum { FEW_MESSAGES = 3, FEW_REGISTRATIONS = 10 };
-    const uint64_t spoilt = counts->dropped_updates + counts->dropped_acknowledgements;
-    return counts->dropped_redundancy >= FEW_MESSAGES ||
+    const uint64_t spoilt = dropped->updates + dropped->acknowledgements;
+    return dropped->redundancy >= FEW_MESSAGES ||
            (spoilt >= FEW_REGISTRATIONS &&
-            (double)spoilt > share * (double)(counts->updates + counts->dropped_updates));
+            (double)spoilt > share * (double)(counts->updates + counts->signalling.updates));
 }
 
 static bool exceeds_share_of_traffic(uint64_t packets, const model_places *places, double share)
@@ -143,19 +151,6 @@ static bool has_fragments(const model_settings *s)
         any |= ((const model_traffic_settings *)traffic->base)->packet_bytes >
                model_settings_inner_mtu(s);
     return any;
-}
-
-/* A policy that reacts to queue lengths amplifies small errors in what full queues drop. */
-static bool misleads_policy(const model_weaknesses *counts, const model_places *places)
-{
-    static const double LOSS_WITH_SIGNALLING = 0.04, LOSS_WITH_FRAGMENTS = 0.1;
-    const model_settings *s = places->run->settings;
-    const uint64_t dropped = counts->dropped_at_agents + counts->dropped_at_links;
-    if (!model_has_reassignment_by_queue(s))
-        return false;
-    return (!s->home_agents->signalling_priority &&
-            exceeds_share_of_traffic(dropped, places, LOSS_WITH_SIGNALLING)) ||
-           (has_fragments(s) && exceeds_share_of_traffic(dropped, places, LOSS_WITH_FRAGMENTS));
 }
 
 /* A batch gets the loss of the preceding step, so the first measured batches get loss of the
@@ -316,20 +311,52 @@ static void note_fluid_queues(const model_weaknesses *counts, const model_places
                    "shorter `step`. " CHECK_FLUID);
 }
 
+/* `signalling-priority` applies to the queues of agents, so it is no remedy if the drops at links
+ * alone call for the note. `effect` continues the first sentence, and `advice` always applies. */
+static void tell_dropped_signalling(const model_settings *s, bool links_suffice, const char *effect,
+                                    const char *advice, void (*line)(void *user, const char *text),
+                                    void *user)
+{
+    const bool priority_helps = !links_suffice && !s->home_agents->signalling_priority;
+    g_autofree char *text = g_strdup_printf(
+        MODEL_UNRELIABLE "full %s dropped signalling, %s. %s%s", links_suffice ? "links" : "queues",
+        effect, priority_helps ? "Set home-agents.signalling-priority = on. " : "", advice);
+    line(user, text);
+}
+
+/* A policy that reacts to queue lengths amplifies small errors in what full queues drop. */
+static void note_misled_policy(const model_weaknesses *counts, const model_places *places,
+                               void (*line)(void *user, const char *text), void *user)
+{
+    static const double LOSS_WITH_SIGNALLING = 0.04, LOSS_WITH_FRAGMENTS = 0.1;
+    const model_settings *s = places->run->settings;
+    const uint64_t dropped = counts->dropped_at_agents + counts->dropped_at_links;
+    if (!model_has_reassignment_by_queue(s))
+        return;
+    if (!s->home_agents->signalling_priority &&
+        exceeds_share_of_traffic(dropped, places, LOSS_WITH_SIGNALLING))
+        tell_dropped_signalling(
+            s, exceeds_share_of_traffic(counts->dropped_at_links, places, LOSS_WITH_SIGNALLING),
+            "which fluid mode only estimates, and the policy reacts to queue lengths", CHECK_FLUID,
+            line, user);
+    if (has_fragments(s) && exceeds_share_of_traffic(dropped, places, LOSS_WITH_FRAGMENTS))
+        line(user, MODEL_UNRELIABLE "full queues dropped fragments, which fluid mode only "
+                   "estimates, and the policy reacts to queue lengths. Lower `packet-size` until "
+                   "packets fit the tunnel. " CHECK_FLUID);
+}
+
 /* How full queues affect the protocols and the policy. */
 static void note_fluid_protocols(const model_weaknesses *counts, const model_places *places,
                                  void (*line)(void *user, const char *text), void *user)
 {
     static const double MANY_REGISTRATIONS = 0.35, MANY_WITH_FAILURES = 0.2, FAILOVER_LOSS = 0.25;
     const model_settings *s = places->run->settings;
-    if (drops_signalling(counts, s->n_failures > 0 ? MANY_WITH_FAILURES : MANY_REGISTRATIONS))
-        line(user, MODEL_UNRELIABLE "full queues dropped signalling, and fluid mode only estimates "
-                   "which messages they drop. Set home-agents.signalling-priority = on. "
-                   CHECK_FLUID);
-    if (misleads_policy(counts, places))
-        line(user, MODEL_UNRELIABLE "full queues dropped signalling or fragments, which fluid mode "
-                   "only estimates, and the policy reacts to queue lengths. Set "
-                   "home-agents.signalling-priority = on, and avoid fragmentation. " CHECK_FLUID);
+    const double many = s->n_failures > 0 ? MANY_WITH_FAILURES : MANY_REGISTRATIONS;
+    if (spoils_signalling(counts, &counts->signalling, many))
+        tell_dropped_signalling(s, spoils_signalling(counts, &counts->signalling_at_links, many),
+                                "and fluid mode only estimates which messages they drop",
+                                CHECK_FLUID, line, user);
+    note_misled_policy(counts, places, line, user);
     if (exceeds_share_of_traffic(counts->dropped_at_agents, places, FAILOVER_LOSS) &&
         s->n_failures > 0 && s->system->kind != MODEL_SYSTEM_NONE)
         line(user, MODEL_UNRELIABLE "agents were heavily overloaded in a run with a failover, and "
@@ -340,11 +367,13 @@ static void note_sample_weaknesses(const model_weaknesses *counts, const model_p
                                    void (*line)(void *user, const char *text), void *user)
 {
     static const double SOME_REGISTRATIONS = 0.02, SOME_LOSS = 0.01;
-    if (drops_signalling(counts, SOME_REGISTRATIONS))
-        line(user, MODEL_UNRELIABLE "full queues dropped signalling, and a sample of sessions has "
-                   "smaller bursts of signalling than all sessions. Set "
-                   "home-agents.signalling-priority = on, or mobile-nodes.scale = 1. "
-                   "--check-fluid tests only fluid mode");
+    if (spoils_signalling(counts, &counts->signalling, SOME_REGISTRATIONS))
+        tell_dropped_signalling(
+            places->run->settings,
+            spoils_signalling(counts, &counts->signalling_at_links, SOME_REGISTRATIONS),
+            "and a sample of sessions has smaller bursts of signalling than all sessions",
+            "To avoid the sample, set mobile-nodes.scale = 1; --check-fluid tests only fluid mode",
+            line, user);
     if (has_slow_sessions_without_agent(counts, places, SOME_LOSS))
         line(user, MODEL_UNRELIABLE "sessions that send less than a packet per second were without "
                    "an agent, and a sample underestimates their delay. Loss and load are not "
@@ -370,17 +399,19 @@ static void note_steady_start_weaknesses(const model_weaknesses *counts, const m
                                          void (*line)(void *user, const char *text), void *user)
 {
     static const double SOME_REGISTRATIONS = 0.02, SOME_LOSS = 0.01;
-    if (drops_signalling(counts, SOME_REGISTRATIONS))
-        line(user, MODEL_UNRELIABLE "full queues dropped signalling, which steady-start assumes "
-                   "never happened before. Set home-agents.signalling-priority = on, or use a "
-                   "warm-up of several session lengths");
+    if (spoils_signalling(counts, &counts->signalling, SOME_REGISTRATIONS))
+        tell_dropped_signalling(
+            places->run->settings,
+            spoils_signalling(counts, &counts->signalling_at_links, SOME_REGISTRATIONS),
+            "which steady-start assumes never happened before", MODEL_AVOID_STEADY_START, line,
+            user);
     if (exceeds_share_of_traffic(counts->dropped_at_links, places, SOME_LOSS))
         line(user, MODEL_UNRELIABLE "a link was saturated, but steady-start places sessions as if "
-                   "agents carried all their traffic. Use a warm-up of several session lengths");
+                   "agents carried all their traffic. " MODEL_AVOID_STEADY_START);
     if (start_outpaces_reassignment(counts, places))
         line(user, MODEL_UNRELIABLE "an agent reassigned sessions as fast as it could, but "
-                   "steady-start assumes a higher rate, so loss and imbalance may be too low. Use "
-                   "a warm-up of several session lengths");
+                   "steady-start assumes a higher rate, so loss and imbalance may be too low. "
+                   MODEL_AVOID_STEADY_START);
 }
 
 void model_weaknesses_notes(const model_weaknesses *counts, const model_places *places,

@@ -6,12 +6,18 @@
 
 #include "models/hosts/places.h"
 
+/* Signalling messages that full queues have dropped. */
+typedef struct model_dropped_signalling {
+    uint64_t updates, acknowledgements;
+    uint64_t redundancy;            /* VRRP advertisements, and messages between peers */
+} model_dropped_signalling;
+
 /* Counts of the time after the warm-up. Initialise to 0. */
 typedef struct model_weaknesses {
     uint64_t updates;               /* Binding Updates that agents have received */
-    uint64_t dropped_updates, dropped_acknowledgements;     /* by full queues, as below */
-    uint64_t dropped_redundancy;    /* VRRP advertisements, and messages between peers */
-    uint64_t dropped_at_agents, dropped_at_links;           /* packets of flows */
+    model_dropped_signalling signalling;            /* at agents and links */
+    model_dropped_signalling signalling_at_links;
+    uint64_t dropped_at_agents, dropped_at_links;           /* packets of flows, by full queues */
     uint64_t dropped_early;         /* those of them whose batch's step began in the warm-up */
     double early_steps_ns;          /* the length of that step, summed over these packets */
     /* Reassignments from agent i to j, less those from j to i, at [i * agents + j]. Borrowed; it

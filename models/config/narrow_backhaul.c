@@ -31,17 +31,12 @@ static bool policy_keeps_nodes_near(const model_settings *s, const model_reach *
              policy == &model_policy_oracle);
 }
 
-/* The settings that avoid the loss. Free with g_free. */
-static char *backhaul_remedy(const model_reach *reach, const char *site, double bps_per_agent)
+/* How to keep nodes at their own site, or NULL. A lower `capacity` of the site is no
+ * remedy, because it would push the site's own nodes across the link. Free with g_free. */
+static char *advice_to_keep_near(const model_reach *reach)
 {
-    if (reach->remedy)
-        return g_strdup(reach->remedy);
-    g_autofree char *capacity = g_strdup_printf("capacity = %.0f kbit/s in [site %s]",
-                                                fmax(floor(bps_per_agent / 1000), 1), site);
-    return reach->spill_over_key
-        ? g_strdup_printf("%s; or policy.%s = 100 %%, which helps unless another site is "
-                          "overloaded", capacity, reach->spill_over_key)
-        : g_steal_pointer(&capacity);
+    return reach->spill_over_key ? g_strdup_printf("set policy.%s = 100 %%", reach->spill_over_key)
+                                 : g_strdup(reach->remedy);
 }
 
 /* Returns NULL if the backhaul of this site is no hazard. Free with g_free. */
@@ -60,10 +55,14 @@ static char *backhaul_warning(const model_settings *s, const model_reach *reach,
     if (agents_bps <= link_bps || n_agents == s->n_agents)
         return NULL;
     const char *name = model_site_name(s->sites, site);
-    g_autofree char *remedy = backhaul_remedy(reach, name, link_bps / n_agents);
-    return g_strdup_printf("the backhaul of site %s is slower than its agents. The policy cannot "
-                           "see the link, and may overload it with nodes of other sites. Set %s",
-                           name, remedy);
+    g_autofree char *advice = advice_to_keep_near(reach);
+    GString *text = g_string_new(NULL);
+    g_string_printf(text, "the backhaul of site %s is slower than its agents. The policy cannot "
+                    "see the link, and may overload it with nodes of other sites. Raise `rate` of "
+                    "[site %s]", name, name);
+    if (advice)
+        g_string_append_printf(text, "; or %s, which helps unless a site is overloaded", advice);
+    return g_string_free(text, FALSE);
 }
 
 void model_backhaul_warnings(const model_settings *s, void (*line)(void *user, const char *text),

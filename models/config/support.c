@@ -269,7 +269,7 @@ void model_support_warnings(const model_settings *s, void (*line)(void *user, co
     static const struct { const char *name, *advice; } words[MODEL_N_APPROXIMATIONS] = {
         [MODEL_FLUID] = {"fluid mode", "Remove `step`, or test it with `compare --check-fluid`"},
         [MODEL_SAMPLE] = {"a sample of sessions", "Set mobile-nodes.scale = 1"},
-        [MODEL_STEADY_START] = {"steady-start", "Use a warm-up of several session lengths"}};
+        [MODEL_STEADY_START] = {"steady-start", MODEL_AVOID_STEADY_START}};
     for (model_approximation a = 0; a < MODEL_N_APPROXIMATIONS; a++) {
         model_support level;
         g_autofree char *features = model_is_approximated(s, a) ? model_obstacle(s, a, &level)

@@ -12,6 +12,10 @@
 #define MODEL_UNRELIABLE "the results are unreliable: "
 /* The beginning of the note that asks for a larger sample, which `plan` takes by itself. */
 #define MODEL_SMALL_SAMPLE MODEL_UNRELIABLE "a sample of this size"
+/* The advice of each such note on a steady start. A longer warm-up alone would not end the note. */
+#define MODEL_AVOID_STEADY_START \
+    "To simulate the start instead, set mobile-nodes.steady-start = off, with a long warm-up " \
+    "(several session lengths)"
 
 typedef enum model_approximation {
     MODEL_FLUID,            /* `step` of [traffic] */
@@ -56,7 +60,7 @@ typedef enum model_herding {
 typedef struct model_reach {
     const char *spill_over_key;     /* only above the load that this key of [policy] sets */
     bool is_nearest_only;           /* never, while a nearer agent can serve */
-    const char *remedy;             /* a setting that keeps nodes at their site; may be NULL */
+    const char *remedy;             /* advice that keeps nodes at their site; may be NULL */
 } model_reach;
 
 typedef struct model_feature {

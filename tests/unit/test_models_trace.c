@@ -374,6 +374,7 @@ Test(models_trace, fcd_from_a_time_in_a_gap_or_behind_it)
     run = trace_driven(trace_open_good(gaps, (trace_options){ .start = "8500 ms" }));
     cr_expect(trace_node(run, "a") == UINT32_MAX);
     trace_expect_note(run, "2 of the trace's 3 nodes are there during the run");
+    trace_expect_note(run, "To include more, choose an earlier mobility.trace-start");
     trace_free(run);
 }
 
