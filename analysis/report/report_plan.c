@@ -177,20 +177,35 @@ static void put_plan_mean(analysis_page *page, const analysis_plan_point *p, con
                       analysis_page_mean(page, &p->runs, (size_t)p->n_runs, metric));
 }
 
+/* The required metrics that need a column of their own. Older files name only one requirement. */
+static GPtrArray *further_plan_metrics(analysis_results *results)
+{
+    GPtrArray *names = analysis_texts(results, "SELECT text FROM plan_text WHERE part = 'metric'"
+                                               " ORDER BY rowid");
+    g_autofree char *text = analysis_plan_text(results, "requirement");
+    analysis_requirement *r = analysis_requirement_parse(text, NULL);
+    if (r && names->len == 0)
+        g_ptr_array_add(names, g_strdup(r->metric));
+    if (r)
+        analysis_requirement_free(r);
+    const char *const shown_anyway[] = {"loss_ratio", "busiest_load", NULL};
+    for (guint i = names->len; i-- > 0;)
+        if (g_strv_contains(shown_anyway, names->pdata[i]))
+            g_ptr_array_remove_index(names, i);
+    return names;
+}
+
 static void put_plan_points(analysis_page *page)
 {
     g_autoptr(GArray) points = analysis_plan_points(page->results);
-    g_autofree char *text = analysis_plan_text(page->results, "requirement");
-    analysis_requirement *r = analysis_requirement_parse(text, NULL);
-    const char *const shown_anyway[] = {"loss_ratio", "busiest_load", NULL};
-    const char *metric = r && !g_strv_contains(shown_anyway, r->metric) ? r->metric : NULL;
+    g_autoptr(GPtrArray) metrics = further_plan_metrics(page->results);
     const gsize start = page->out->len;
     const bool grows = analysis_any(page->results, "SELECT 1 FROM plan_run WHERE year > 0");
     analysis_page_put(page, "<h2 id=\"tried\">Values tried</h2>\n<div class=\"scroll\"><table>\n"
                       "<thead><tr><th>policy</th><th>value</th><th>satisfied</th><th>failure</th>"
                       "<th>agents in service</th><th>capacity</th><th>nodes</th>"
                       "<th>peak offered load</th><th>busiest agent</th><th>runs</th><th>loss</th>");
-    if (metric)
+    ANALYSIS_EACH(const char, metric, metrics)
         analysis_page_put(page, "<th>%s</th>",
                           analysis_metric_label(analysis_metric_row_find(metric)));
     analysis_page_put(page, "</tr></thead>\n<tbody>\n");
@@ -208,14 +223,13 @@ static void put_plan_points(analysis_page *page)
         put_plan_cell(page, ANALYSIS_SHARE, busiest.n > 0 ? busiest.mean : NAN);
         put_plan_cell(page, ANALYSIS_PLAIN, p->n_runs);
         put_plan_mean(page, p, "loss_ratio");
-        if (metric)
+        ANALYSIS_EACH(const char, metric, metrics)
             put_plan_mean(page, p, metric);
         analysis_page_put(page, "</tr>\n");
     }
     analysis_page_table_end(page);
     analysis_page_marks(page, start);
-    if (r)
-        analysis_requirement_free(r);
+    put_plan_sentences(page, "'footnote'");
 }
 
 bool analysis_report_plan(analysis_page *page, GError **error)

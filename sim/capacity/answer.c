@@ -257,6 +257,25 @@ static void put_deciding_resource(const capacity_question *q, const capacity_pol
                                      : "loss or overload");
 }
 
+/* Sessions that are rejected, and packets that a link drops, put no load on the agents. So the runs
+ * show one limit only, while the configuration shows whether the value exceeds another as well. */
+static void put_second_resource(const capacity_answer *a, guint policy, GString *out)
+{
+    const capacity_question *q = a->question;
+    const capacity_policy *p = capacity_decisive_search(a, policy);
+    const capacity_resource first = capacity_deciding_resource(q, p).resource;
+    const capacity_try *limit = capacity_limit(q, p), *deciding = capacity_deciding(q, p);
+    /* No crash is tried with a value that fails a planned outage. */
+    if (deciding == limit)
+        deciding = capacity_deciding(q, a->policies->pdata[policy]);
+    const capacity_network *at = limit->network, *beyond = deciding->network;
+    if ((first == CAPACITY_SESSIONS || first == CAPACITY_LINK) && beyond->load > 1 && at->load <= 1)
+        g_string_append(out, limit->is_limited_by_packets ? ", and packet rate (`capacity-packets`)"
+                                                          : ", and bit rate");
+    if (first && first != CAPACITY_SESSIONS && beyond->binding_load > 1 && at->binding_load <= 1)
+        g_string_append(out, ", and sessions (`max-bindings`)");
+}
+
 /* The year whose answer leaves the least headroom; the last one if no year has an answer. */
 static const capacity_answer *tightest_year(const GPtrArray *years, guint policy)
 {
@@ -286,6 +305,7 @@ static void put_limit_sentence(const GPtrArray *years, guint policy, GString *ou
     if (p->stated.found) {
         g_string_append(out, " Limit: ");
         put_deciding_resource(q, p, out);
+        put_second_resource(a, policy, out);
     }
     if (isnan(load) || t->network->in_service == 0) {
         g_string_append(out, p->stated.found ? "." : "");
@@ -293,7 +313,7 @@ static void put_limit_sentence(const GPtrArray *years, guint policy, GString *ou
     }
     g_string_append(out, p->stated.found ? "; the"
                          : q->values->len == 1 ? " The"
-                                               : analysis_print(" With %s, the", t->value));
+                         : analysis_print(" With %s, the", capacity_named_value(q, t->value)));
     g_string_append_printf(out, " busiest %s is at %s", capacity_noun(q), capacity_load_text(load));
     if (q->grows)
         g_string_append_printf(out, " %s", capacity_year_text(a->year));

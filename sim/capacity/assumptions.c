@@ -183,8 +183,10 @@ static void add_agent_assumptions(const capacity_answer *a, GPtrArray *lines)
 {
     ANALYSIS_EACH(const capacity_policy, p, a->policies) {
         const capacity_try *t = capacity_limit(a->question, p);
-        g_autofree char *line = g_strdup_printf("Agents with %s = %s: %s.", a->question->key,
-                                                t->value, t->network->capacities);
+        g_autofree char *line = g_strdup_printf(
+            "Agents with %s = %s: %s.%s", a->question->key, t->value, t->network->capacities,
+            t->is_limited_by_packets ? " `capacity-packets` allows only this bit rate with the "
+                                       "scenario's packet sizes." : "");
         if (!g_ptr_array_find_with_equal_func(lines, line, g_str_equal, NULL))
             g_ptr_array_add(lines, g_steal_pointer(&line));
     }
@@ -205,7 +207,8 @@ static void put_both_means(const capacity_question *q, const capacity_policy *fl
             if (isnan(x) || isnan(y))
                 continue;
             g_string_append_printf(out, " With %s, %s is %s in fluid mode and %s packet-level.",
-                                   t->value, *name, analysis_value_text(row->unit, x),
+                                   capacity_named_value(q, t->value), *name,
+                                   analysis_value_text(row->unit, x),
                                    analysis_value_text(row->unit, y));
         }
     }

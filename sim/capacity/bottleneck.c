@@ -12,6 +12,29 @@
 
 /* ---- causes of loss -------------------------------------------------------------------------- */
 
+/* Only advice that names the keys behind a reason is given. Other advice prescribes a value, which
+ * the scenario may have already. */
+static const char *keys_behind(analysis_reason reason)
+{
+    switch (reason) {
+    case ANALYSIS_REASON_REFUSED:
+    case ANALYSIS_REASON_FAILED_TARGET:
+    case ANALYSIS_REASON_START:
+    case ANALYSIS_REASON_LEFT:
+    case ANALYSIS_REASON_HANDOVER:
+    case ANALYSIS_REASON_ACCESS:
+    case ANALYSIS_REASON_CORRESPONDENT:
+    case ANALYSIS_REASON_HOME_LINK:
+    case ANALYSIS_REASON_BACKHAUL:
+    case ANALYSIS_REASON_RADIO:
+    case ANALYSIS_REASON_SIZE:
+    case ANALYSIS_REASON_KEYS:
+        return analysis_reasons[reason].advice;
+    default:
+        return NULL;
+    }
+}
+
 /* The advice for the reason that lost most on this occasion. The bottleneck explains overload. */
 static const char *advice_on(const capacity_losses *losses, analysis_occasion occasion)
 {
@@ -20,7 +43,7 @@ static const char *advice_on(const capacity_losses *losses, analysis_occasion oc
     for (int i = 0; occasion != ANALYSIS_OVERLOAD && i < ANALYSIS_N_REASONS; i++)
         if (analysis_reasons[i].occasion == occasion && losses->by[i] > most) {
             most = losses->by[i];
-            advice = analysis_reasons[i].advice;
+            advice = keys_behind((analysis_reason)i);
         }
     return advice;
 }
@@ -50,7 +73,8 @@ void capacity_loss_lines(const capacity_losses *losses, GPtrArray *lines)
     for (int i = 0; i < ANALYSIS_N_REASONS; i++) {
         const analysis_reason_text *reason = &analysis_reasons[i];
         if (!words[reason->occasion])
-            add_loss_line(losses, losses->by[i], reason->words, reason->advice, lines);
+            add_loss_line(losses, losses->by[i], reason->words, keys_behind((analysis_reason)i),
+                          lines);
     }
 }
 
@@ -130,6 +154,19 @@ static bool fails_any_of(const capacity_policy *p, const capacity_try *t, const 
     return false;
 }
 
+/* Names the timer that starts the recovery. */
+static char *outage_bottleneck(const capacity_crash *crash)
+{
+    if (crash->has_redundancy)
+        return g_strdup("the outage. The timers of [system] decide when a peer takes over");
+    if (crash->detection_ns > 0)
+        return g_strdup_printf("the outage. Heartbeats reveal the crash after %g s "
+                               "(`failure-detection` of [mobile-nodes])",
+                               (double)crash->detection_ns / 1e9);
+    return g_strdup("the outage. Without `failure-detection` in [mobile-nodes], a node notices the "
+                    "crash only when a registration times out");
+}
+
 char *capacity_bottleneck(const capacity_policy *p)
 {
     static const double BUSY = 0.5, FULL = 0.9;
@@ -137,6 +174,9 @@ char *capacity_bottleneck(const capacity_policy *p)
     const capacity_use tightest = capacity_tightest(t);
     if (t->network->in_service == 0)
         return g_strdup("no agent is in service");
+    if (capacity_fails_only_in_outage(t))
+        return fails_any_of(p, t, CAPACITY_OUTAGE_METRICS) ? outage_bottleneck(&t->recovery->crash)
+                                                           : NULL;
     if (p->losses)
         return p->losses->lost > 0 ? loss_bottleneck(p, t) : NULL;
     if (t->fault == CAPACITY_BLOCKING || fails_any_of(p, t, CAPACITY_REFUSAL_METRICS))

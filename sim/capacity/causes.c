@@ -82,6 +82,7 @@ bool capacity_explain(capacity_policy *p, analysis_results *recorded, int64_t ru
         losses->by[i] = all > 0 ? losses->lost * (double)packets[i] / (double)all : 0;
     losses->site = narrowest_site(recorded, run_id);
     losses->requirements = capacity_only_loses(p, t) ? relaxed_limits(p, losses) : NULL;
+    capacity_forget_losses(p);
     p->losses = losses;
     capacity_judge(p);
     return true;

@@ -184,6 +184,15 @@ static capacity_verdict judge_postponed_loss(const capacity_policy *p,
         .miss = miss_of(r, t->postponed_loss)};
 }
 
+static bool meets_lasting_requirements(const capacity_policy *p, const capacity_try *t)
+{
+    ANALYSIS_EACH(const analysis_requirement, r, p->requirements)
+        if (!capacity_is_about(r, CAPACITY_FAILURE_METRICS) &&
+            !analysis_requirement_allows(r, capacity_mean(t, r->metric)))
+            return false;
+    return true;
+}
+
 /* Adds the verdicts on this try to those on its value, and sets `alone`. */
 static void judge_try(const capacity_policy *p, capacity_try *t, capacity_verdict *stated,
                       capacity_verdict *relaxed)
@@ -192,6 +201,9 @@ static void judge_try(const capacity_policy *p, capacity_try *t, capacity_verdic
     const capacity_verdict on_loss = judge_some(p, true, t), health = judge_health(p, t);
     add_verdict(&others, &health);
     t->alone = judge_postponed_loss(p, p->requirements, t);
+    if (t->recovery)
+        t->recovery->is_restored = t->alone.holds && health.holds &&
+                                   meets_lasting_requirements(p, t);
     add_verdict(&t->alone, &on_loss);
     add_verdict(&t->alone, &others);
     /* If the offered load explains why the runs fail, more of them would change nothing. */

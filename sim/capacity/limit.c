@@ -69,6 +69,8 @@ capacity_use capacity_deciding_resource(const capacity_question *q, const capaci
     const capacity_try *busiest = capacity_busiest(p, limit->index);
     if (beyond == limit)
         return capacity_tightest(busiest);
+    if (capacity_fails_only_in_outage(beyond))
+        return (capacity_use){0};
     const analysis_requirement *unmet = capacity_first_unmet(p, beyond);
     const capacity_use there = capacity_tightest(beyond);
     if (!beyond->fault && unmet && capacity_is_about(unmet, CAPACITY_LOAD_METRICS))
@@ -88,8 +90,8 @@ bool capacity_is_due_to_policy(const capacity_policy *p, const capacity_try *t)
     const capacity_network *n = t->network;
     const double allowed = r ? fmin(r->value, 1) : 1;
     const double busiest = capacity_largest(t, r ? r->metric : CAPACITY_LASTING_AGENT_LOAD);
-    return !t->alone.holds && n->in_service > 1 && busiest > allowed &&
-           UNEVEN * n->load < allowed && n->heaviest_node < allowed;
+    return !t->alone.holds && !capacity_fails_only_in_outage(t) && n->in_service > 1 &&
+           busiest > allowed && UNEVEN * n->load < allowed && n->heaviest_node < allowed;
 }
 
 double capacity_limit_load(const capacity_question *q, const capacity_policy *p)

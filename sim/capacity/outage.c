@@ -164,6 +164,8 @@ static capacity_crash times_of_crash(const model_settings *s)
     const bool is_told = c->failure_detection_ns > 0 || s->system->kind != MODEL_SYSTEM_NONE;
     capacity_crash crash = {
         .at_ns = MAX(s->scenario->warm_up_ns, whole_seconds_ns(settled_ns)),
+        .detection_ns = c->failure_detection_ns,
+        .has_redundancy = s->system->kind != MODEL_SYSTEM_NONE,
         .measured_ns = s->scenario->duration_ns - s->scenario->warm_up_ns,
         .longest_recovery_ns = whole_seconds_ns(c->failure_detection_ns + 4 * by_timers_ns)};
     const sim_section *traffic;

@@ -20,6 +20,8 @@ typedef struct capacity_crash {
     int64_t at_ns, recovery_ns, measured_ns;
     int64_t longest_recovery_ns;        /* more than the protocol's timers can explain */
     int64_t step_ns;                    /* the longest step of fluid mode, or 0 */
+    int64_t detection_ns;               /* mobile-nodes.failure-detection */
+    bool has_redundancy;
     bool has_events;                    /* a schedule, a trace or the like changes the network */
 } capacity_crash;
 

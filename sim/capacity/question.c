@@ -48,6 +48,14 @@ bool capacity_is_about(const analysis_requirement *r, const char *metrics)
     return is_in_word_list(metrics, r->metric, strcspn(r->metric, "@"));
 }
 
+guint capacity_n_lasting(const GPtrArray *requirements)
+{
+    guint n = 0;
+    ANALYSIS_EACH(const analysis_requirement, r, requirements)
+        n += !capacity_is_about(r, CAPACITY_FAILURE_METRICS);
+    return n;
+}
+
 const analysis_requirement *capacity_limit_on(const GPtrArray *requirements, const char *metrics)
 {
     const analysis_requirement *strictest = NULL;

@@ -9,15 +9,17 @@
 
 /* Small differences in the required metrics are noise, such as that of handover losses. The load on
  * the remaining agents then shows better which failure costs more: that of all of them for a
- * planned outage, and that of the busiest after a crash. */
+ * planned outage, and that of the busiest after a crash. Beyond the limit, the answer quotes the
+ * result as the worst one, so every difference counts. */
 static bool costs_more(const capacity_try *a, const capacity_try *b)
 {
-    static const double NOISE = 0.2;        /* as a share of the limit, or of a larger mean */
+    static const double NOISE = 0.2;        /* as a share of the limit */
     if (a->alone.holds != b->alone.holds)
         return b->alone.holds;
     if (a->alone.holds && !a->caveat != !b->caveat)
         return a->caveat;
-    if (fabs(a->alone.miss - b->alone.miss) > NOISE * fmax(fmin(a->alone.miss, b->alone.miss), 1))
+    const double noise = fmax(a->alone.miss, b->alone.miss) > 1 ? 0 : NOISE;
+    if (fabs(a->alone.miss - b->alone.miss) > noise)
         return a->alone.miss > b->alone.miss;
     const double busier = capacity_mean(a, "busiest_load") - capacity_mean(b, "busiest_load");
     if (!a->recovery && fabs(a->network->load - b->network->load) > 1e-9)
@@ -54,6 +56,14 @@ guint capacity_n_failures(const capacity_policy *p, guint index)
 {
     const capacity_try *t = capacity_costliest(p, index);
     return t ? t->n_failures : 0;
+}
+
+bool capacity_omits_failures(const capacity_policy *p, guint index)
+{
+    guint tried = 0;
+    ANALYSIS_EACH(const capacity_try, t, p->tries)
+        tried += t->index == index;
+    return tried < capacity_n_failures(p, index);
 }
 
 GPtrArray *capacity_tried(const capacity_policy *p)

@@ -14,6 +14,8 @@ capacity_try *capacity_find(const capacity_policy *policy, guint index);
 const capacity_try *capacity_busiest(const capacity_policy *policy, guint index);
 /* Number of failures that a value must withstand; 0 if it was not tried. */
 guint capacity_n_failures(const capacity_policy *policy, guint index);
+/* Has this search left out some of these failures? See select.h. */
+bool capacity_omits_failures(const capacity_policy *policy, guint index);
 /* capacity_find of each value that was tried, in order. Free the array. */
 GPtrArray *capacity_tried(const capacity_policy *policy);
 /* That of capacity_tried which comes nearest to satisfying all requirements, or NULL. */

@@ -62,7 +62,7 @@ static period_limits period_limits_of(const capacity_policy *p)
     const analysis_requirement *loss = capacity_limit_on(p->requirements, "loss_ratio");
     const analysis_requirement *mean = capacity_limit_on(p->requirements, "peak_load");
     const analysis_requirement *peak = capacity_limit_on(p->requirements, "busiest_load");
-    const bool only_loss = loss && p->requirements->len == 1;
+    const bool only_loss = loss && capacity_n_lasting(p->requirements) == 1;
     return (period_limits){.loss = loss ? loss->value : CAPACITY_MOST_LOSS,
                            .mean_load = mean ? mean->value : only_loss ? INFINITY : 1,
                            .peak_load = peak ? peak->value : INFINITY};
@@ -95,13 +95,13 @@ void capacity_watch_recovery(const capacity_policy *p, analysis_results *results
     const guint n = totals->len - 1, allowed = (guint)(r->crash.recovery_ns / SIM_SECOND_NS);
     const guint length = MIN((guint)MAX(r->crash.measured_ns / SIM_SECOND_NS, 1), n);
     r->watched_s = n;
-    r->holds_again_s = t->alone.holds ? (double)allowed : NAN;
+    r->holds_again_s = r->is_restored ? (double)allowed : NAN;
     /* The verdict of the measured period is the better founded one, so this must agree with it. */
-    if (n == 0 || (!t->alone.holds && !period_holds(&limits, &seconds[n - length], length)))
+    if (n == 0 || (!r->is_restored && !period_holds(&limits, &seconds[n - length], length)))
         return;
-    const guint first = t->alone.holds ? (guint)ceil(r->outage_s) : allowed + 1;
-    const guint last = t->alone.holds ? MIN(allowed, n - length) : n - length;
-    if (!t->alone.holds && allowed + length <= n &&
+    const guint first = r->is_restored ? (guint)ceil(r->outage_s) : allowed + 1;
+    const guint last = r->is_restored ? MIN(allowed, n - length) : n - length;
+    if (!r->is_restored && allowed + length <= n &&
         period_holds(&limits, &seconds[allowed], length)) {
         r->watched_s = allowed + length;    /* these runs do not show why the value fails */
         return;
@@ -123,5 +123,6 @@ int64_t capacity_follow_up_ns(const capacity_try *t)
     const int64_t own_ns = c->at_ns + c->recovery_ns + c->measured_ns;
     const int64_t longer_ns = MIN(times * own_ns, c->at_ns + LONGEST_NS);
     const bool must_last = t->network->load >= 1 || t->network->binding_load >= 1;
-    return t->alone.holds || c->has_events || must_last || longer_ns < 2 * own_ns ? 0 : longer_ns;
+    const bool is_needless = t->recovery->is_restored || c->has_events || must_last;
+    return is_needless || longer_ns < 2 * own_ns ? 0 : longer_ns;
 }

@@ -253,25 +253,40 @@ static void remark_on_search(remark_list *list, const capacity_policy *p, bool i
 
 /* ---- the crash ------------------------------------------------------------------------------- */
 
+/* "the requirements hold again after 12 min". */
+static const char *recovery_text(const capacity_policy *p, const capacity_recovery *r)
+{
+    const guint lasting = capacity_n_lasting(p->requirements);
+    const bool is_met = !isnan(r->holds_again_s);
+    const char *time = rounded_time_text(is_met ? r->holds_again_s : r->watched_s);
+    if (lasting == 0)
+        return analysis_print("the network %s %s", is_met ? "works again after"
+                                                          : "does not work again within", time);
+    return analysis_print("the requirements%s %s %s",
+                          lasting < p->requirements->len ? " on normal service" : "",
+                          is_met ? "hold again after" : "do not hold again within", time);
+}
+
 /* "2 anchors, the crash of madrid leaves the busiest anchor at 107 % and a lasting loss of 3.1 %.
  * The outage, which does not count, lasts 5 s, and the requirements hold again after 12 min." */
-static const char *aftermath_text(const capacity_question *q, const capacity_try *t)
+static const char *aftermath_text(const capacity_question *q, const capacity_policy *p,
+                                  const capacity_try *t)
 {
     const capacity_recovery *r = t->recovery;
     const double load = capacity_mean(t, "busiest_load");
-    const char *again = isnan(r->holds_again_s)
-        ? analysis_print("do not hold again within %s", rounded_time_text(r->watched_s))
-        : analysis_print("hold again after %s", rounded_time_text(r->holds_again_s));
+    const bool outage_counts = capacity_n_lasting(p->requirements) < p->requirements->len;
     const char *outage = t->run_ids->len == 1
         ? analysis_print("%s, and", rounded_time_text(r->outage_s))
         : analysis_print("%s on average and %s in the worst run. Averaged over the runs,",
                          rounded_time_text(r->outage_s), rounded_time_text(r->longest_outage_s));
     return analysis_print(
-        "%s, the crash of %s leaves %sa lasting loss of %s. The outage, which does not count, "
-        "lasts %s the requirements %s.", capacity_named_value(q, t->value), t->failure->name,
+        "%s, the crash of %s leaves %sa lasting loss of %s. %s %s %s.",
+        capacity_named_value(q, t->value), t->failure->name,
         isnan(load) ? "" : analysis_print("the busiest %s at %s and ", capacity_noun(q),
                                           capacity_load_text(load)),
-        mean_share_text(t, "loss_ratio"), outage, again);
+        mean_share_text(t, "loss_ratio"),
+        outage_counts ? "The last node is served again after"
+                      : "The outage, which does not count, lasts", outage, recovery_text(p, r));
 }
 
 static void remark_on_failed_crash(remark_list *list, guint policy)
@@ -281,10 +296,14 @@ static void remark_on_failed_crash(remark_list *list, guint policy)
     const capacity_try *first = capacity_first_crash(list->year, policy);
     const capacity_try *nearest = capacity_nearest(p);
     if (first && !first->stated.holds)
-        add_remark(list, "With %s", aftermath_text(q, first));
+        add_remark(list, "With %s", aftermath_text(q, p, first));
     if (p->stated.found)
         return;
     g_autofree char *bottleneck = capacity_bottleneck(p);
+    g_autofree char *unmet = unmet_metrics_text(q, p, nearest);
+    if (*unmet)
+        add_remark(list, "After a crash, the network with %s %s %s.", named_try(list, nearest),
+                   q->values->len > 1 ? "comes closest, with" : "has", unmet);
     if (capacity_is_due_to_policy(p, nearest))
         add_remark(list, "The policy is the cause: even with %s, it loads one %s to %s after the "
                    "crash, while all together are at %s.", named_try(list, nearest),
@@ -305,7 +324,7 @@ static void remark_on_withstood_crash(remark_list *list, const GPtrArray *years,
         list->year = years->pdata[year];
         const capacity_question *q = list->year->question;
         const capacity_try *t = capacity_busiest(p, capacity_limit(q, p)->index);
-        add_remark(list, "With %s", aftermath_text(q, t));
+        add_remark(list, "With %s", aftermath_text(q, p, t));
         return;
     }
 }
@@ -332,6 +351,28 @@ GPtrArray *capacity_remarks(const GPtrArray *years, guint policy, analysis_resul
 
 /* ---- remarks for all policies ---------------------------------------------------------------- */
 
+static bool any_search_omits_failures(const GPtrArray *years, guint index)
+{
+    ANALYSIS_EACH(const capacity_answer, a, years)
+        for (guint i = 0; i < a->policies->len; i++)
+            if (capacity_omits_failures(a->policies->pdata[i], index) ||
+                capacity_omits_failures(capacity_decisive_search(a, i), index))
+                return true;
+    return false;
+}
+
+char *capacity_table_remark(const GPtrArray *years)
+{
+    const capacity_question *q = ((const capacity_answer *)years->pdata[0])->question;
+    g_autoptr(GString) values = g_string_new(NULL);
+    for (guint i = 0; i < q->values->len; i++)
+        if (any_search_omits_failures(years, i))
+            g_string_append_printf(values, "%s%s", values->len ? " or " : "", capacity_value(q, i));
+    return values->len == 0 ? NULL : g_strdup_printf(
+        "With %s, the last sample did not simulate every failure, so another may cost more than "
+        "the one in the table.", capacity_named_value(q, values->str));
+}
+
 GPtrArray *capacity_general_remarks(const GPtrArray *years)
 {
     const capacity_answer *first = years->pdata[0];
@@ -343,11 +384,12 @@ GPtrArray *capacity_general_remarks(const GPtrArray *years)
         on_loss = on_loss || capacity_is_about(r, CAPACITY_LOSS_METRICS);
         on_downloads = on_downloads || capacity_is_about(r, CAPACITY_DOWNLOAD_METRICS);
     }
-    if (capacity_limit_on(requirements, "mean_load"))
+    const bool limits_peak = capacity_limit_on(requirements, "busiest_load") != NULL;
+    if (!limits_peak && capacity_limit_on(requirements, "mean_load"))
         g_ptr_array_add(lines, g_strdup_printf(
             "mean_load averages over all %ss and over time. To limit the busiest %s at its peak, "
             "require busiest_load.", noun, noun));
-    if (capacity_limit_on(requirements, "peak_load"))
+    if (!limits_peak && capacity_limit_on(requirements, "peak_load"))
         g_ptr_array_add(lines, g_strdup_printf(
             "peak_load averages the load of the busiest %s over time. To limit its peak, require "
             "busiest_load.", noun));

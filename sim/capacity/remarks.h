@@ -18,3 +18,5 @@ const char *capacity_caveat_text(const capacity_try *t);
 const char *capacity_fault_text(const capacity_try *t);
 /* Why the start of the runs or an approximation may bias a search's result, or NULL. Borrowed. */
 const char *capacity_bias_text(const capacity_question *question, const capacity_policy *policy);
+/* The footnote of the table of the values tried, or NULL. Free with g_free. */
+char *capacity_table_remark(const GPtrArray *years);

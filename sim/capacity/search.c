@@ -326,6 +326,9 @@ static bool want_next(search *x, guint policy)
         x->bisects = true;
         return want_value(x, policy, k.missing);
     }
+    /* The answer describes the nearest value with its costliest failure, so it needs all. */
+    if (!p->stated.found && capacity_nearest(p)->is_refutation)
+        return want_value(x, policy, capacity_nearest(p)->index);
     if (!range->found) {
         want_significance(x, policy, capacity_nearest(p)->index);
         return true;
@@ -454,7 +457,9 @@ static bool find_reasons(search *x, bool *any)
     for (guint i = 0; !x->s->is_rough && !x->s->outage && i < capacity_n_searches(a); i++) {
         capacity_policy *p = capacity_search_at(a, i);
         const capacity_try *t = capacity_nearest(p);
-        if (p->stated.found || p->losses || !capacity_loses(p, t))
+        const bool is_explained =
+            p->losses && (p->losses->index == t->index || capacity_is_relaxed(p));
+        if (p->stated.found || is_explained || !capacity_loses(p, t))
             continue;
         sim_plan *plan = capacity_recorded(x->s->setup, capacity_policy_index(a, i), t, x->errors);
         if (!plan)

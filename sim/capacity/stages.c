@@ -109,7 +109,7 @@ static bool follow_up_crashes(const year_study *y, const capacity_answer *a)
     g_autoptr(GArray) followed = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; i < a->policies->len; i++) {
         const capacity_try *t = capacity_first_crash(a, i);
-        if (!t || t->alone.holds || !isnan(t->recovery->holds_again_s))
+        if (!t || !isnan(t->recovery->holds_again_s))
             continue;
         const capacity_try *model = capacity_rough_twin(a->crash, i, t);
         capacity_setup setup = y->setup;

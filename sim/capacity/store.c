@@ -39,9 +39,15 @@ static GArray *plan_texts_of(const GPtrArray *years, analysis_results *results)
     GArray *texts = g_array_new(FALSE, FALSE, sizeof(sim_row_plan_text));
     g_autofree char *question = capacity_question_text(last->question);
     g_autofree char *headroom = capacity_headroom_text(years);
+    g_autofree char *footnote = capacity_table_remark(years);
+    g_autoptr(GPtrArray) metrics = capacity_required_metrics(last->question);
     add_text(texts, "question", question);
     add_text(texts, "key", last->question->key);
     add_text(texts, "requirement", binding_requirement(last));
+    for (char **name = (char **)metrics->pdata; *name; name++)
+        add_text(texts, "metric", *name);
+    if (footnote)
+        add_text(texts, "footnote", footnote);
     for (guint i = 0; i < last->policies->len; i++) {
         g_autofree char *summary = capacity_summary(years, i);
         add_text(texts, "answer", summary);

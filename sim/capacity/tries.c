@@ -117,6 +117,11 @@ bool capacity_is_firm(const capacity_verdict *v, const capacity_try *t)
     return v->is_significant && !(v->holds && t->caveat) && !t->is_unsettled && !t->unreliable;
 }
 
+bool capacity_fails_only_in_outage(const capacity_try *t)
+{
+    return t->recovery && t->recovery->is_restored && !t->alone.holds;
+}
+
 capacity_try *capacity_try_new(const capacity_question *q, guint index,
                                const capacity_failure *failure)
 {

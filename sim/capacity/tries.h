@@ -41,6 +41,9 @@ typedef struct capacity_recovery {
     capacity_crash crash;
     double outage_s;            /* until the last node was served again, mean over the runs */
     double longest_outage_s;    /* the same in the worst run */
+    /* The next members ignore requirements on the failure itself, such as failure_outage_mean,
+     * which no later period can meet or miss. */
+    bool is_restored;           /* the measured period meets the requirements */
     double holds_again_s;       /* until the requirements held again; NAN: not within watched_s */
     double watched_s;
 } capacity_recovery;
@@ -160,3 +163,5 @@ capacity_range *capacity_current_range(capacity_policy *policy);
 bool capacity_is_relaxed(const capacity_policy *policy);
 /* Does this verdict on a try stand without the word `probably`? */
 bool capacity_is_firm(const capacity_verdict *verdict, const capacity_try *t);
+/* Does a crash fail only a requirement on the failure itself, while the network recovers? */
+bool capacity_fails_only_in_outage(const capacity_try *t);

@@ -129,6 +129,9 @@ static void put_values_tried(const capacity_study *s, analysis_results *results,
         sim_text_table_add(table, g_strconcat("busiest ", capacity_noun(q), NULL));
     g_string_append_printf(out, "\nValues tried for %s\n", requirements);
     put_tries_table(table, s->years, results, add_verdict_cells, out);
+    g_autofree char *footnote = capacity_table_remark(s->years);
+    if (footnote)
+        sim_cli_add_words(out, 0, 0, footnote);
 }
 
 static void add_network_cells(sim_text_table *table, analysis_results *results,
