@@ -64,15 +64,15 @@ const char *analysis_idle_failure_note(analysis_results *r, const char *all_ids,
         g_string_append_printf(agents, "%s%s", agents->len > 0 ? ", " : "", analysis_column(s, 0));
         is_always = is_always || idle == all;
         if (idle < all)
-            g_string_append_printf(agents, " (%d of %d times)", idle, all);
+            g_string_append_printf(agents, " (in %d of %d cases)", idle, all);
     }
     if (agents->len == 0)
         return NULL;
     if (!is_always)
-        return analysis_print("Under %s, the failure of %s hit no node, since none was served "
-                              "there; those runs do not test failover", policy, agents->str);
+        return analysis_print("Under %s, the failure of %s met an idle agent, and no outage was "
+                              "measured; those runs do not test failover", policy, agents->str);
     g_autofree char *busy = busiest_agent(r, run_ids, first_ns);
-    return analysis_print("Under %s, the failure of %s hit no node, since none was served there; "
-                          "it does not test failover%s", policy, agents->str,
+    return analysis_print("Under %s, the failure of %s met an idle agent, and no outage was "
+                          "measured; it does not test failover%s", policy, agents->str,
                           busy ? analysis_print(". To test it, fail %s instead", busy) : "");
 }

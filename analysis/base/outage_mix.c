@@ -26,10 +26,8 @@ bool analysis_is_outage_duration(const char *metric)
 
 /* The difference of the means is compared with the one that remains if each failure has the same
  * weight on both sides (direct standardisation). */
-bool analysis_outage_mix_decides(analysis_results *results, const char *ids, const char *other_ids)
+static bool failures_decide(analysis_results *results, const char *ids, const char *other_ids)
 {
-    if (!analysis_has_table(results, "outage"))
-        return false;
     g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
         "SELECT total(own), total(own * seconds), total(NOT own), total((NOT own) * seconds) FROM"
         " (SELECT failure, run_id IN (%s) AS own, (ended_ns - began_ns) / 1e9 AS seconds"
@@ -51,4 +49,42 @@ bool analysis_outage_mix_decides(analysis_results *results, const char *ids, con
     const double least_s = ANALYSIS_TRIFLE_PERCENT / 100.0 * mean_s;
     const double of_mix_s = copysign(1, difference_s) * (difference_s - standardised_s);
     return of_mix_s > fmax(fabs(difference_s), least_s) / 2;
+}
+
+/* Outages per run: their number, and their total length. */
+static outage_sum outages_per_run(analysis_results *results, const char *ids)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
+        "SELECT count(*), total(ended_ns - began_ns) / 1e9,"
+        " (SELECT count(DISTINCT run_id) FROM failure WHERE run_id IN (%s))"
+        " FROM outage WHERE run_id IN (%s)", ids, ids);
+    if (!analysis_row(results, s))
+        return (outage_sum){0};
+    const double runs = fmax(sqlite3_column_double(s, 2), 1);
+    return (outage_sum){sqlite3_column_double(s, 0) / runs, sqlite3_column_double(s, 1) / runs};
+}
+
+/* Has `more` far more outages, and a lower mean of which the total time confirms under half? */
+static bool is_diluted(outage_sum more, outage_sum fewer)
+{
+    static const double FAR_MORE = 1.5;
+    if (fewer.seconds <= 0 || more.n < FAR_MORE * fewer.n)
+        return false;
+    const double total_gain = 1 - more.seconds / fewer.seconds;
+    const double mean_gain = 1 - (more.seconds / more.n) / (fewer.seconds / fewer.n);
+    return mean_gain > ANALYSIS_TRIFLE_PERCENT / 100.0 && total_gain < mean_gain / 2;
+}
+
+const char *analysis_outage_mix_reason(analysis_results *results, const char *ids,
+                                       const char *other_ids)
+{
+    if (!analysis_has_table(results, "outage"))
+        return NULL;
+    if (failures_decide(results, ids, other_ids))
+        return "the runs differ in which failures cause their outages (compare one failure at a "
+               "time)";
+    const outage_sum own = outages_per_run(results, ids);
+    const outage_sum other = outages_per_run(results, other_ids);
+    return is_diluted(own, other) || is_diluted(other, own)
+        ? "the lower mean comes with far more outages (compare failure_outages too)" : NULL;
 }

@@ -1,5 +1,6 @@
-/* Notices Simpson's paradox in the outages of runs with several failures. A policy whose drain
- * interrupts more nodes briefly has a lower mean outage, although it recovers no faster.
+/* Notices mean outages that are low because of additional short outages. A policy whose drain
+ * interrupts more nodes briefly has a lower mean, although it recovers no faster (Simpson's
+ * paradox), and so has one whose failover interrupts the nodes of other agents.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -9,6 +10,7 @@
 /* Is this metric a statistic of the durations of outages by failures, such as their mean? */
 bool analysis_is_outage_duration(const char *metric);
 
-/* Do two sets of runs ("1, 2") differ in their mean outage mainly because their outages come from
- * the failures in different shares, and not because the same failure lasts longer? */
-bool analysis_outage_mix_decides(analysis_results *results, const char *ids, const char *other_ids);
+/* If two sets of runs ("1, 2") differ in their mean outage mainly for another reason than the speed
+ * of recovery, returns a static clause that names it and can follow "since". Otherwise NULL. */
+const char *analysis_outage_mix_reason(analysis_results *results, const char *ids,
+                                       const char *other_ids);

@@ -2,6 +2,8 @@
 
 #include "analysis/base/probes.h"
 
+#include "analysis/base/format.h"
+
 const char *analysis_probe_note(analysis_results *r, const char *ids)
 {
     const bool partial = analysis_any(r,
@@ -13,4 +15,19 @@ const char *analysis_probe_note(analysis_results *r, const char *ids)
         "  OR key IN (section || 'class', section || 'site') AND value <> '')))", ids);
     return partial ? "Outages and nodes hit by failures are counted only for nodes with probe "
                      "traffic" : NULL;
+}
+
+const char *analysis_outage_resolution_note(analysis_results *r, const char *ids)
+{
+    /* The resolution is coarse if it exceeds a fifth of the mean outage, and 20 ms. */
+    const double gap_s = analysis_number(r,
+        "SELECT max(gap_s) FROM (SELECT"
+        "  avg(value) FILTER (WHERE name = 'failure_outage_gap') AS gap_s,"
+        "  avg(value) FILTER (WHERE name = 'failure_outage_mean' AND value > 0) AS mean_s"
+        "  FROM metric JOIN run USING (run_id) WHERE run_id IN (%s)"
+        "  AND name IN ('failure_outage_gap', 'failure_outage_mean') GROUP BY policy)"
+        " WHERE gap_s > max(coalesce(mean_s, 0), 0.1) / 5", ids);
+    return gap_s > 0 ? analysis_print("Outages are detected only through packet loss, so they may "
+                                      "be about %s longer than shown",
+                                      analysis_format_seconds(gap_s)) : NULL;
 }

@@ -1,4 +1,5 @@
-/* Whether outages were measured on all nodes. SPDX-License-Identifier: GPL-3.0-or-later */
+/* Whether outages were measured on all nodes, and with enough packets.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
 
@@ -8,3 +9,7 @@
  * in these runs and other nodes may exist, returns a sentence that says so, without a full stop.
  * Otherwise NULL. */
 const char *analysis_probe_note(analysis_results *results, const char *ids);
+
+/* If packets were so sparse that the outages of some policy may be much longer than measured,
+ * returns a sentence that says so, without a full stop. Otherwise NULL. */
+const char *analysis_outage_resolution_note(analysis_results *results, const char *ids);

@@ -627,12 +627,15 @@ static void put_failure_remarks(const table *t)
             t->ids))
         analysis_format_wrap(t->out, "Nodes hit by failures, and nodes without loss, count once "
                                      "for each failure.");
-    bool is_mixed = false;
-    for (guint i = 1; i < t->n && !is_mixed; i++)
-        is_mixed = analysis_outage_mix_decides(t->results, t->columns[0]->ids, t->columns[i]->ids);
-    if (is_mixed)
-        analysis_format_wrap(t->out, "The mean outages differ mainly in which failures cause them: "
-                                     "compare one failure at a time.");
+    const char *mixed = NULL;
+    for (guint i = 1; i < t->n && !mixed; i++)
+        mixed = analysis_outage_mix_reason(t->results, t->columns[0]->ids, t->columns[i]->ids);
+    if (mixed)
+        analysis_format_wrap(t->out, analysis_print("The mean outages do not show how fast nodes "
+                                                    "recover, since %s.", mixed));
+    const char *coarse = analysis_outage_resolution_note(t->results, t->ids);
+    if (coarse)
+        analysis_format_wrap(t->out, analysis_print("%s.", coarse));
 }
 
 static void summarise_text(analysis_results *r, const GPtrArray *groups,

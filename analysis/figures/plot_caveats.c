@@ -68,6 +68,9 @@ void analysis_plot_tell_probes(analysis_plot *p)
     const char *note = analysis_probe_note(p->results, p->ids);
     if (note)
         analysis_plot_warn(p, "%s", note);
+    note = analysis_outage_resolution_note(p->results, p->ids);
+    if (note)
+        analysis_plot_warn(p, "%s", note);
 }
 
 void analysis_plot_tell_metric(analysis_plot *p, const char *metric)
@@ -105,9 +108,9 @@ void analysis_plot_tell_idle_failure(analysis_plot *p, const analysis_runs *runs
 void analysis_plot_tell_outage_mix(analysis_plot *p, const analysis_runs *runs,
                                    const analysis_runs *other)
 {
-    if (analysis_outage_mix_decides(p->results, runs->ids, other->ids))
-        analysis_plot_warn(p, "These outages differ mainly in which failures cause them, not in "
-                              "how fast nodes recover: compare one failure at a time");
+    const char *reason = analysis_outage_mix_reason(p->results, runs->ids, other->ids);
+    if (reason)
+        analysis_plot_warn(p, "These outages do not show how fast nodes recover, since %s", reason);
 }
 
 const char *analysis_plot_full_tables(analysis_plot *p, int64_t run_id)

@@ -21,6 +21,8 @@ void model_transfers_free(model_transfers *transfers);
 /* Call once for each flow of a transfer, after flow->next_ns was drawn. id: the flow's entity. */
 void model_transfers_start(model_flow *flow, sim_id id);
 uint32_t model_transfers_missing(const model_flow *data);
+/* Is an object on its way? flow: that of the data, or that of the acknowledgements. */
+bool model_transfers_is_incomplete(const model_flow *flow);
 /* A packet has reached its application. Call before it is consumed. */
 void model_transfers_arrived(const model_places *places, const sim_packet *packet, int64_t now_ns);
 

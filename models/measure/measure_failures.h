@@ -27,6 +27,12 @@ typedef struct outage {
     int64_t began_ns, last_ns;      /* when the first and the last packet were lost */
     uint32_t failure;               /* number of the failure; 0: there is no outage now */
     bool served;                    /* the node has registered since the last packet was lost */
+    bool is_waiting;                /* a transfer has lost a packet, and will retransmit */
+    bool is_indirect;               /* no loss was traced to the failed agent itself */
+    /* The streak is the packets lost since the last delivery or registration, for which no failure
+     * has been found yet. These are the times of its first and last loss; 0: there is no streak. */
+    int64_t streak_ns, streak_last_ns;
+    int64_t cleared_ns;             /* when the previous outage or streak ended */
 } outage;
 
 /* A time in which a node is registered with one agent. from, to: how many failures had begun when
@@ -44,6 +50,9 @@ typedef struct node_failures {
     uint16_t target;                /* agent to which the node must move, or NO_AGENT */
     uint16_t left;                  /* failed agent that the node has left, or NO_AGENT */
     uint32_t left_failure;          /* number of that failure */
+    /* the failure that has made the node switch, or during which its binding has expired, since
+     * the node last registered; or 0 */
+    uint32_t displaced_by;
     bool rejected;                  /* by an agent, since the node last registered */
     bool watched;                   /* has flows that are measured */
     bool gone;                      /* has left the simulation, and has not registered since */

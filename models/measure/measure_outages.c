@@ -4,8 +4,14 @@
 
 #include "models/measure/measure_failures.h"
 
+#include "models/hosts/flows.h"
+#include "models/hosts/mn_host.h"
+#include "models/measure/serving.h"
+
 #define NOT_COUNTED UINT32_MAX
 #define PAUSE_NS SIM_SECOND_NS
+/* An ordinary handover or first registration, with DAD, loses packets for less than this time. */
+#define HANDOVER_NS (5 * SIM_SECOND_NS)
 
 /* ---- Where a node is registered ------------------------------------------------------ */
 
@@ -36,52 +42,6 @@ static uint32_t not_over(const struct failures *f, const node_failures *n, uint1
         return 0;
     const agent_failures *a = &f->agents[agent];
     return a->last > n->seen || a->failing ? a->last : 0;
-}
-
-static void node_registered(struct failures *f, node_failures *n, uint16_t agent)
-{
-    uint32_t failure = not_over(f, n, n->agent);
-    if (failure && agent != n->agent) {
-        n->left = n->agent;
-        n->left_failure = failure;
-    } else if (agent == n->left) {
-        n->left = NO_AGENT;
-    }
-    bind_to(f, n, agent);
-    n->agent = agent;
-    n->target = NO_AGENT;
-    n->seen = f->all->len;
-    n->gone = n->rejected = false;
-    n->direction[0].served = n->direction[1].served = true;
-}
-
-void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *trace)
-{
-    struct failures *f = m->failures;
-    node_failures *n = &f->nodes[node];
-    uint16_t peer = model_measure_agent_at(m, &trace->peer);
-    switch (trace->kind) {
-    case MIP6_TRACE_MN_REGISTERED:
-        node_registered(f, n, peer);
-        break;
-    case MIP6_TRACE_MN_EXPIRED:     /* the binding has expired at the node's last agent */
-        bind_to(f, n, NO_AGENT);
-        break;
-    case MIP6_TRACE_MN_DEREGISTERED:
-        if (peer == n->agent)
-            n->agent = NO_AGENT;
-        if (peer == n->now.agent)
-            bind_to(f, n, NO_AGENT);
-        break;
-    case MIP6_TRACE_MN_REFUSED:
-        n->rejected = n->rejected || peer != NO_AGENT;
-        break;
-    case MIP6_TRACE_MN_SWITCH:
-        n->target = peer;
-        break;
-    default:
-        break;
-    }
 }
 
 /* ---- Which failure caused a loss ------------------------------------------------------- */
@@ -144,6 +104,75 @@ static uint32_t failure_of(model_measure *m, uint32_t node, sim_id where,
     }
 }
 
+/* Congestion and lossy links drop packets of nodes that have service, too. */
+static bool is_by_chance(unsigned cause)
+{
+    return cause == MODEL_CAUSE_QUEUE_FULL || cause == MODEL_CAUSE_LINK_FULL ||
+           cause == MODEL_CAUSE_LINK_LOSS || cause == MODEL_CAUSE_SCRIPTED;
+}
+
+/* Is the node away from home, and either unregistered or without an agent that serves it? */
+static bool lacks_agent(model_measure *m, uint32_t node)
+{
+    if (model_measure_is_at_home(m, node))
+        return false;
+    return m->failures->nodes[node].now.agent == NO_AGENT ||
+           (m->setup.places && !model_measure_is_served(m, node));
+}
+
+/* The failure that was in progress at some time from from_ns to to_ns, or 0. Of several, it is that
+ * of the agent which the node is trying to reach, or else the latest. */
+static uint32_t failure_during(const model_measure *m, uint32_t node, int64_t from_ns,
+                               int64_t to_ns)
+{
+    const model_places *places = m->setup.places;
+    const uint32_t tried = places ? model_mn_hosts_agent(places, node) : NO_AGENT;
+    uint32_t found = 0;
+    for (uint32_t k = m->failures->all->len; k > 0; k--) {
+        const failed *x = model_failed(m->failures, k);
+        if (x->began_ns > to_ns || x->ended_ns <= from_ns)
+            continue;
+        if (x->what->agent == tried)
+            return k;
+        found = found ? found : k;
+    }
+    return found;
+}
+
+/* A session that is rejected on arrival is blocked, not interrupted. */
+static bool is_blocked(const model_measure *m, uint32_t node)
+{
+    return m->failures->nodes[node].rejected && !m->nodes[node].has_registered;
+}
+
+/* The failure that explains a long streak of losses, or 0. The cause of a loss need not point to
+ * the failed agent, which may have dropped only the node's signalling, delayed its peers, or left
+ * them full. So it suffices that the streak began during a failure, or close to one. */
+static uint32_t failure_of_streak(const model_measure *m, uint32_t node, const outage *o)
+{
+    uint32_t failure = unbound(m->failures, &m->failures->nodes[node]);
+    if (!failure)
+        failure = failure_during(m, node, o->streak_ns - HANDOVER_NS, o->streak_ns + HANDOVER_NS);
+    const bool has_lost_since = failure && (o->is_waiting ||
+        model_failed(m->failures, failure)->began_ns <= o->streak_last_ns);
+    return has_lost_since && !is_blocked(m, node) ? failure : 0;
+}
+
+/* The failure because of which a node has no agent, if its signalling shows that; otherwise 0. */
+static uint32_t failure_of_signalling(model_measure *m, uint32_t node)
+{
+    const struct failures *f = m->failures;
+    const model_places *places = m->setup.places;
+    if (f->all->len == 0 || is_blocked(m, node) || !lacks_agent(m, node))
+        return 0;
+    if (f->nodes[node].displaced_by)
+        return f->nodes[node].displaced_by;
+    /* The address of a virtual agent stays reachable when one of its agents fails. */
+    const uint32_t tried = places && !places->virtual_agents ? model_mn_hosts_agent(places, node)
+                                                             : NO_AGENT;
+    return tried < m->setup.n_agents && f->agents[tried].failing ? f->agents[tried].last : 0;
+}
+
 /* ---- Begin and end ------------------------------------------------------------------------ */
 
 /* Counts a node once for each failure. */
@@ -157,51 +186,128 @@ static void count_hit(struct failures *f, uint32_t node, uint32_t failure)
     x->bound_hit += was_bound(n, (uint16_t)x->what->agent, failure);
 }
 
+/* Has the application sent nothing for a while? A transfer that waits to retransmit is not idle. */
+static bool was_idle(const outage *o, int64_t until_ns)
+{
+    return !o->is_waiting && until_ns - o->last_ns > PAUSE_NS;
+}
+
+static void clear_outage(const model_measure *m, outage *o)
+{
+    *o = (outage){.cleared_ns = sim_now(m->setup.net->engine)};
+}
+
 /* sent_ns: when the next packet that arrived was sent, or now if there is none. */
 static void end_outage(model_measure *m, uint32_t node, unsigned direction, int64_t sent_ns,
                        bool unfinished)
 {
     const model_measure_setup *s = &m->setup;
     outage *o = &m->failures->nodes[node].direction[direction];
-    int64_t end = sent_ns - o->last_ns > PAUSE_NS ? o->last_ns : sim_now(s->net->engine);
+    int64_t end = was_idle(o, sent_ns) ? o->last_ns : sim_now(s->net->engine);
     model_outage length = {end - o->began_ns, node, unfinished};
     g_array_append_val(m->failures->outages, length);
-    int64_t gap_ns = MAX(sent_ns - o->last_ns, 0);
+    int64_t gap_ns = o->is_waiting ? 0 : MAX(sent_ns - o->last_ns, 0);
     if (!unfinished)
         g_array_append_val(m->failures->gaps, gap_ns);
     sim_put(s->sink, outage, &(sim_row_outage){
         .failure = o->failure, .mn_id = model_measure_node_id(m, node),
         .direction = direction ? "down" : "up", .began_ns = o->began_ns, .ended_ns = end,
         .censored = unfinished});
-    o->failure = 0;
+    clear_outage(m, o);
+}
+
+/* Begins an outage with the streak of losses, but not before the failure. */
+static void begin_outage(model_measure *m, uint32_t node, outage *o, uint32_t failure)
+{
+    const int64_t began_ns = MAX(o->streak_ns, model_failed(m->failures, failure)->began_ns);
+    *o = (outage){.began_ns = began_ns, .last_ns = MAX(o->streak_last_ns, began_ns),
+                  .failure = failure, .is_waiting = o->is_waiting, .is_indirect = true};
+    count_hit(m->failures, node, failure);
+}
+
+/* Turns a streak into an outage if it is too long for a handover, and a failure explains it. */
+static void judge_streak(model_measure *m, uint32_t node, outage *o)
+{
+    if (o->streak_ns == 0 || sim_now(m->setup.net->engine) - o->streak_ns <= HANDOVER_NS)
+        return;
+    const uint32_t failure = failure_of_streak(m, node, o);
+    if (failure)
+        begin_outage(m, node, o, failure);
+}
+
+/* The streak begins when its first packet was sent, since the router may hold one for seconds. */
+static void extend_streak(model_measure *m, uint32_t node, outage *o, const sim_packet *packet)
+{
+    const int64_t now = sim_now(m->setup.net->engine);
+    const bool has_paused = !o->is_waiting && packet->created_ns - o->streak_last_ns > PAUSE_NS;
+    if (has_paused && !lacks_agent(m, node))
+        o->streak_ns = 0;
+    const bool is_between_cells = m->setup.places &&
+                                  m->setup.places->nodes[node].attachment == MODEL_NO_ATTACHMENT;
+    if (o->streak_ns == 0 && !is_between_cells)
+        o->streak_ns = MAX(packet->created_ns, o->cleared_ns);
+    o->streak_last_ns = now;
+    judge_streak(m, node, o);
+}
+
+/* Counts a loss that is due to `failure`. is_direct: it was traced to the failed agent itself. */
+static void lose_to(model_measure *m, uint32_t node, unsigned direction, uint32_t failure,
+                    bool is_direct)
+{
+    node_failures *n = &m->failures->nodes[node];
+    outage *o = &n->direction[direction];
+    const int64_t now = sim_now(m->setup.net->engine);
+    if (o->failure && was_idle(o, now) && (o->served || failure != o->failure))
+        end_outage(m, node, direction, now, false);     /* this loss begins another outage */
+    if (o->failure == 0) {
+        const bool follows_streak = o->streak_ns != 0 &&
+            o->streak_last_ns > model_failed(m->failures, failure)->began_ns &&
+            (o->is_waiting || now - o->streak_last_ns <= PAUSE_NS);
+        o->streak_ns = follows_streak ? o->streak_ns : now;
+        begin_outage(m, node, o, failure);
+    }
+    o->is_indirect = o->is_indirect && !is_direct;
+    if (!n->rejected && !o->is_indirect)
+        model_failed(m->failures, failure)->last_loss_ns = now;
+    o->last_ns = now;
+    o->served = false;
+}
+
+/* Counts a loss that was not traced to a failed agent, and is no congestion or link loss. */
+static void lose_indirectly(model_measure *m, uint32_t node, unsigned direction,
+                            const sim_packet *packet)
+{
+    outage *o = &m->failures->nodes[node].direction[direction];
+    const bool is_still_unserved = o->failure && !o->served && lacks_agent(m, node);
+    const uint32_t failure = is_still_unserved ? o->failure : failure_of_signalling(m, node);
+    if (failure) {
+        lose_to(m, node, direction, failure, false);
+        return;
+    }
+    if (o->failure)         /* it ended during a pause of the application */
+        end_outage(m, node, direction, sim_now(m->setup.net->engine), false);
+    extend_streak(m, node, o, packet);
 }
 
 void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packet, unsigned cause)
 {
     struct failures *f = m->failures;
+    const model_flows *flows = m->setup.flows;
     uint32_t end = m->setup.flow_ends[packet->flow];
-    if (end == NOT_COUNTED || f->all->len == 0)
+    if (end == NOT_COUNTED || f->nodes[end / 2].gone)
         return;
-    uint32_t node = end / 2;
-    if (f->nodes[node].gone)
-        return;
+    const uint32_t node = end / 2;
     outage *o = &f->nodes[node].direction[end % 2];
-    int64_t now = sim_now(m->setup.net->engine);
-    bool paused = now - o->last_ns > PAUSE_NS;
-    uint32_t failure = o->failure && !paused ? o->failure
-                                             : failure_of(m, node, where, packet, cause);
-    if (failure == 0)
+    const bool goes_on = o->failure && !was_idle(o, sim_now(m->setup.net->engine));
+    if (!goes_on && is_by_chance(cause))
         return;
-    if (!f->nodes[node].rejected)
-        model_failed(f, failure)->last_loss_ns = now;
-    if (o->failure && paused && (o->served || failure != o->failure))
-        end_outage(m, node, end % 2, now, false);       /* this loss begins another outage */
-    if (o->failure == 0) {
-        *o = (outage){.began_ns = now, .failure = failure};
-        count_hit(f, node, failure);
-    }
-    o->last_ns = now;
-    o->served = false;
+    const uint32_t failure = failure_of(m, node, where, packet, cause);
+    if (goes_on || failure)
+        lose_to(m, node, end % 2, goes_on ? o->failure : failure, failure != 0);
+    else
+        lose_indirectly(m, node, end % 2, packet);
+    if (flows && model_flows_is_elastic(flows, packet->flow))
+        o->is_waiting = model_flows_is_transferring(flows, packet->flow);
 }
 
 void model_failures_recovered(model_measure *m, const sim_packet *packet, uint32_t via)
@@ -209,20 +315,40 @@ void model_failures_recovered(model_measure *m, const sim_packet *packet, uint32
     uint32_t end = m->setup.flow_ends[packet->flow];
     if (end == NOT_COUNTED)
         return;
-    const outage *o = &m->failures->nodes[end / 2].direction[end % 2];
-    if (o->failure && packet->created_ns >= o->began_ns &&
-        (via < m->setup.n_agents || model_measure_is_at_home(m, end / 2)))
-        end_outage(m, end / 2, end % 2, packet->created_ns, false);
+    outage *o = &m->failures->nodes[end / 2].direction[end % 2];
+    if (o->failure == 0) {
+        if (packet->created_ns >= o->streak_ns)
+            clear_outage(m, o);
+    } else if (packet->created_ns >= o->began_ns) {
+        if (via < m->setup.n_agents || model_measure_is_at_home(m, end / 2))
+            end_outage(m, end / 2, end % 2, packet->created_ns, false);
+        else
+            o->is_waiting = false;      /* a transfer goes on by route optimisation */
+    }
+}
+
+/* The node registers, returns home or leaves. Its streaks are judged once more, since a sender that
+ * backs off and a router that holds packets leave seconds between losses. */
+static void close_streaks(model_measure *m, uint32_t node)
+{
+    const int64_t now = sim_now(m->setup.net->engine);
+    for (unsigned d = 0; d < 2; d++) {
+        outage *o = &m->failures->nodes[node].direction[d];
+        if (o->is_waiting || (now - o->streak_last_ns <= HANDOVER_NS && lacks_agent(m, node)))
+            judge_streak(m, node, o);
+        if (!o->failure)
+            clear_outage(m, o);
+    }
 }
 
 static void cut_short(model_measure *m, uint32_t node)
 {
     int64_t now = sim_now(m->setup.net->engine);
+    close_streaks(m, node);
     for (unsigned d = 0; d < 2; d++) {
         const outage *o = &m->failures->nodes[node].direction[d];
-        bool over = o->served && now - o->last_ns > PAUSE_NS;
         if (o->failure)
-            end_outage(m, node, d, now, !over);
+            end_outage(m, node, d, now, !(o->served && was_idle(o, now)));
     }
 }
 
@@ -237,4 +363,60 @@ void model_failures_close_outages(model_measure *m)
 {
     for (uint32_t node = 0; node < m->setup.n_nodes; node++)
         cut_short(m, node);
+}
+
+/* ---- Traces of a node ------------------------------------------------------------------ */
+
+static void node_registered(struct failures *f, node_failures *n, uint16_t agent)
+{
+    uint32_t failure = not_over(f, n, n->agent);
+    if (failure && agent != n->agent) {
+        n->left = n->agent;
+        n->left_failure = failure;
+    } else if (agent == n->left) {
+        n->left = NO_AGENT;
+    }
+    bind_to(f, n, agent);
+    n->agent = agent;
+    n->target = NO_AGENT;
+    n->displaced_by = 0;
+    n->seen = f->all->len;
+    n->gone = n->rejected = false;
+    n->direction[0].served = n->direction[1].served = true;
+}
+
+void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *trace)
+{
+    struct failures *f = m->failures;
+    node_failures *n = &f->nodes[node];
+    uint16_t peer = model_measure_agent_at(m, &trace->peer);
+    switch (trace->kind) {
+    case MIP6_TRACE_MN_REGISTERED:
+        close_streaks(m, node);
+        node_registered(f, n, peer);
+        break;
+    case MIP6_TRACE_MN_EXPIRED:     /* the binding has expired at the node's last agent */
+        bind_to(f, n, NO_AGENT);
+        if (!n->displaced_by && !model_measure_is_at_home(m, node))
+            n->displaced_by = failure_during(m, node, trace->now_ns, trace->now_ns);
+        break;
+    case MIP6_TRACE_MN_DEREGISTERED:
+        if (model_measure_is_at_home(m, node))
+            close_streaks(m, node);
+        if (peer == n->agent)
+            n->agent = NO_AGENT;
+        if (peer == n->now.agent)
+            bind_to(f, n, NO_AGENT);
+        break;
+    case MIP6_TRACE_MN_REFUSED:
+        n->rejected = n->rejected || peer != NO_AGENT;
+        break;
+    case MIP6_TRACE_MN_SWITCH:
+        n->target = peer;
+        if (!n->displaced_by)
+            n->displaced_by = not_over(f, n, n->agent);
+        break;
+    default:
+        break;
+    }
 }

@@ -78,6 +78,11 @@ model_serving model_measure_service(model_measure *m, uint32_t node)
     return registered;
 }
 
+bool model_measure_is_served(model_measure *m, uint32_t node)
+{
+    return service_works(m, model_measure_service(m, node));
+}
+
 /* The switch learns a group's address from every frame, so it alternates between the masters. */
 static uint16_t contending_master(const model_places *places, uint32_t group, uint32_t node)
 {

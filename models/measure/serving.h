@@ -15,6 +15,8 @@ typedef struct model_serving {
 /* The agent that gets the node's packets and has a valid binding for it. An agent that hangs or is
  * isolated keeps its nodes until another one draws their packets, but gains none. */
 model_serving model_measure_service(model_measure *m, uint32_t node);
+/* Does an agent serve the node that is neither hung nor isolated? */
+bool model_measure_is_served(model_measure *m, uint32_t node);
 /* If several agents share the node's packets, so that none can be named as the one that serves it,
  * returns one of them; otherwise NO_AGENT. That happens while a VRRP group has several masters on
  * the link, while the router or the node still addresses an agent that has lost the binding, and
