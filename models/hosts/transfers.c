@@ -257,6 +257,11 @@ uint32_t model_transfers_missing(const model_flow *data)
     return t->n - MIN(t->arrived.n, t->n);
 }
 
+bool model_transfers_use(const model_flow *flow)
+{
+    return flow->template->transfers != NULL;
+}
+
 bool model_transfers_is_incomplete(const model_flow *flow)
 {
     const model_flow_template *y = flow->template;

@@ -4,8 +4,8 @@
 
 #include "models/measure/measure_failures.h"
 
-#include "models/hosts/flows.h"
 #include "models/hosts/mn_host.h"
+#include "models/hosts/transfers.h"
 #include "models/measure/serving.h"
 
 #define NOT_COUNTED UINT32_MAX
@@ -140,7 +140,7 @@ static uint32_t failure_during(const model_measure *m, uint32_t node, int64_t fr
 }
 
 /* A session that is rejected on arrival is blocked, not interrupted. */
-static bool is_blocked(const model_measure *m, uint32_t node)
+static bool is_rejected_on_arrival(const model_measure *m, uint32_t node)
 {
     return m->failures->nodes[node].rejected && !m->nodes[node].has_registered;
 }
@@ -155,7 +155,7 @@ static uint32_t failure_of_streak(const model_measure *m, uint32_t node, const o
         failure = failure_during(m, node, o->streak_ns - HANDOVER_NS, o->streak_ns + HANDOVER_NS);
     const bool has_lost_since = failure && (o->is_waiting ||
         model_failed(m->failures, failure)->began_ns <= o->streak_last_ns);
-    return has_lost_since && !is_blocked(m, node) ? failure : 0;
+    return has_lost_since && !is_rejected_on_arrival(m, node) ? failure : 0;
 }
 
 /* The failure because of which a node has no agent, if its signalling shows that; otherwise 0. */
@@ -163,7 +163,7 @@ static uint32_t failure_of_signalling(model_measure *m, uint32_t node)
 {
     const struct failures *f = m->failures;
     const model_places *places = m->setup.places;
-    if (f->all->len == 0 || is_blocked(m, node) || !lacks_agent(m, node))
+    if (f->all->len == 0 || is_rejected_on_arrival(m, node) || !lacks_agent(m, node))
         return 0;
     if (f->nodes[node].displaced_by)
         return f->nodes[node].displaced_by;
@@ -180,7 +180,8 @@ static void count_hit(struct failures *f, uint32_t node, uint32_t failure)
 {
     failed *x = model_failed(f, failure);
     const node_failures *n = &f->nodes[node];
-    if (!g_hash_table_add(f->hit, GSIZE_TO_POINTER((gsize)failure << 32 | node)))
+    const uint64_t key = failure * (UINT64_C(1) << 32) + node;
+    if (!g_hash_table_add(f->hit, GSIZE_TO_POINTER(key)))
         return;
     x->nodes_hit++;
     x->bound_hit += was_bound(n, (uint16_t)x->what->agent, failure);
@@ -292,7 +293,6 @@ static void lose_indirectly(model_measure *m, uint32_t node, unsigned direction,
 void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packet, unsigned cause)
 {
     struct failures *f = m->failures;
-    const model_flows *flows = m->setup.flows;
     uint32_t end = m->setup.flow_ends[packet->flow];
     if (end == NOT_COUNTED || f->nodes[end / 2].gone)
         return;
@@ -306,8 +306,9 @@ void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packe
         lose_to(m, node, end % 2, goes_on ? o->failure : failure, failure != 0);
     else
         lose_indirectly(m, node, end % 2, packet);
-    if (flows && model_flows_is_elastic(flows, packet->flow))
-        o->is_waiting = model_flows_is_transferring(flows, packet->flow);
+    const model_flow *flow = m->setup.flows ? &m->setup.net->flows[packet->flow] : NULL;
+    if (flow && model_transfers_use(flow))
+        o->is_waiting = model_transfers_is_incomplete(flow);
 }
 
 void model_failures_recovered(model_measure *m, const sim_packet *packet, uint32_t via)
