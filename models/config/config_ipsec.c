@@ -69,8 +69,8 @@ static const sim_key keys[] = {
     IKE(tries, "ike-tries", INT, "6",
       "unanswered requests before an IKE exchange is abandoned", 1, 30),
     IKE(half_open, "ike-half-open", INT, "100",
-      "number of half-open (begun but unfinished) IKE handshakes from which an agent demands a "
-      "cookie of each new node. This defence against floods costs the node a round trip", 0, 4e9),
+      "once an agent has this many half-open (begun but unfinished) IKE handshakes, it demands a "
+      "cookie from each new node. This defence against floods costs the node a round trip", 0, 4e9),
     IKE(half_open_ns, "ike-half-open-time", TIME, "30 s",
       "time after which an agent discards an IKE handshake that a node has begun but not finished",
       1e6, YEAR),

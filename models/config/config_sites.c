@@ -12,9 +12,8 @@
 #define X(...) KEY(model_site_config, __VA_ARGS__)
 static const sim_key site_keys[] = {
     X(agents, "agents", STRING, "",
-      "home agents at this site: their names, as a list or a range such as gw1-gw4, or their "
-      "number: 2 in [site lyon] creates lyon0 and lyon1. If a number overrides a list of names, "
-      "that list is extended or cut"),
+      "home agents at this site, given as names (a list, or a range such as gw1-gw4) or as a "
+      "number. For example, 2 in [site lyon] creates lyon0 and lyon1"),
     X(cells, "cells", STRING, "", "access routers at this site, by number, such as 0-2, 5"),
     X(backhaul.delay_ns, "delay", TIME, "4 ms",
       "one-way delay between the site and the core. Packets between a node and an agent of the "

@@ -36,12 +36,13 @@ static const sim_key threat_keys[] = {
       "Binding Updates, so nodes believe that they are registered; off: it ignores them, and the "
       "nodes time out"),
     T(target, "target", STRING, "nobody",
-      "name of an agent, or nobody. For forged-switch, the agent to which nodes are sent (nobody: "
-      "an unused address). For forged-binding, the agent whose nodes are hijacked, and for floods, "
-      "the victim (nobody: all agents)"),
+      "name of the agent that the attack concerns. For forged-switch, nodes are sent to it; for "
+      "forged-binding, its nodes are hijacked; for a flood, it is the victim. The value nobody "
+      "singles out no agent: forged-switch then sends nodes to an unused address, and the other "
+      "attacks are aimed at all agents"),
     T(name_of, "name-of", STRING, "",
-      "for kind = phantom-agent: name of the real agent whose address the fake home agent spoofs; "
-      "empty: it uses an address of its own"),
+      "for kind = phantom-agent: name of a real agent that the attacker impersonates, so that the "
+      "false load reports seem to come from it; empty: the attacker poses as an additional agent"),
     T(message, "message", CHOICE, "dhaad-reply",
       "for kind = forged-switch: the message that the attacker forges to make nodes change agent. "
       "dhaad-reply: the draft's unsolicited DHAAD reply; home-agent-switch: that of RFC 5142",
@@ -63,8 +64,8 @@ static const sim_key defence_keys[] = {
       "nodes obey an order to change agent only if IPsec (ESP) protects it, which defeats forged "
       "orders. Agents then send Home Agent Switch (RFC 5142), whatever switch-message says"),
     D(plausible_load, "plausible-load", BOOL, "off",
-      "agents stop reassigning nodes to an agent whose load reports do not reflect the nodes "
-      "already sent to it"),
+      "defence against false load reports: an agent stops sending nodes to another agent that "
+      "reports far fewer nodes than it has already been sent"),
     D(dhaad_limit, "dhaad-limit", CHOICE, "address",
       "how an agent limits its replies to requests for the list of agents (DHAAD), against floods. "
       "address: 3 per second for each source address; prefix: also dhaad-rate for each /64 source "

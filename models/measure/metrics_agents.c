@@ -14,8 +14,9 @@ static const model_metric rows[] = {
              "With a limit in packets per second, the tighter limit counts",
      .undefined = "it was never in service, or its capacity is unlimited"},
     {"capacity_bps", "capacity", "bit/s", .per_agent = true, .scaling = MODEL_INVARIANT,
-     .help = "bit rate that this agent can forward, not counting the processing time per packet; "
-             "with `capacity-packets`, for packets of the scenario's mean size",
+     .help = "bit rate that this agent can forward, not counting the processing time per packet. A "
+             "limit in packets per second (`capacity-packets`) is converted to a bit rate with the "
+             "scenario's mean packet size",
      .undefined = "it is unlimited"},
     {"limit_pps", "packet rate limit", "1/s", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "most packets per second that this agent can forward, as set by the key "
@@ -28,8 +29,8 @@ static const model_metric rows[] = {
      .undefined = "it lacks one of the two limits"},
     {"packet_cost", "cost of a packet", "bytes", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "this agent's processing time per packet (the key `per-packet`), expressed as the "
-             "bytes that it could forward in that time. Its load counts each packet as that much "
-             "longer"},
+             "bytes that it could forward in that time. These bytes are added to the size of each "
+             "packet when the agent's load is computed"},
     {"peak_queue_packets", "peak queue", "packets", .per_agent = true, .better = -1,
      .help = "maximum queue length of this agent in packets"},
     {"peak_queue_bytes", "peak queue in bytes", "bytes", .per_agent = true, .better = -1,
@@ -39,17 +40,19 @@ static const model_metric rows[] = {
      .help = "time-averaged queue length of this agent",
      .undefined = "the run ended within the warm-up"},
     {"mn_mean", "mean mobile nodes", "1", .per_agent = true, .scaling = MODEL_TIMES_SCALE,
-     .help = "time-averaged number of mobile nodes that this agent served; bindings of nodes that "
-             "have gone elsewhere do not count. A run with `scale` omits this metric if the policy "
-             "reassigns nodes",
+     .help = "time-averaged number of mobile nodes that this agent served. A node counts only at "
+             "the agent that receives its traffic, even if a previous agent still has a binding "
+             "for it. A run with `scale` omits this metric if the policy reassigns nodes",
      .undefined = "it was never in service"},
     {"mn_max", "peak mobile nodes", "1", .per_agent = true,
-     .help = "maximum number of mobile nodes that this agent served; bindings of nodes that have "
-             "gone elsewhere do not count",
+     .help = "maximum number of mobile nodes that this agent served at one time. A node counts "
+             "only at the agent that receives its traffic, even if a previous agent still has a "
+             "binding for it",
      .undefined = "it was never in service"},
     {"tunnelled_packets", "packets tunnelled", "packets", .per_agent = true,
      .scaling = MODEL_INVARIANT,
-     .help = "packets that this agent accepted into its queue for a tunnel"},
+     .help = "packets to or from mobile nodes that this agent queued for forwarding; those dropped "
+             "by a full queue do not count"},
     {"tunnelled_bytes", "bytes tunnelled", "bytes", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "bytes of tunnelled packets as they leave the agent, including the outer header "
              "towards a node"},

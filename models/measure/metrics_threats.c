@@ -30,8 +30,10 @@ static const model_metric rows[] = {
     {"threat_bytes", "attack bytes", "bytes",
      .help = "bytes of the messages that attackers sent", .from = MODEL_WHOLE_RUN},
     {"threat_refused", "attack packets refused", "packets",
-     .help = "attack messages that were dropped or rejected; threat_refused_CAUSE counts those of "
-             "one cause",
+     .help = "attackers' messages that were dropped, whether by a defence, by the receiver's "
+             "checks or by a full queue. The nearer this is to threat_packets, the less of the "
+             "attack got through. Each cause of loss has its own count, such as "
+             "threat_refused_ra-guard",
      .from = MODEL_WHOLE_RUN},
     {"send_messages", "signed messages", "packets",
      .help = "Neighbor Discovery messages that agents signed, with Secure Neighbor Discovery (send "

@@ -12,8 +12,8 @@ static const model_metric rows[] = {
     {"recovery_time", "recovery time", "s", .per_agent = true, .better = -1,
      .scaling = MODEL_INVARIANT,
      .help = "time from this agent's last failure until the last packet that was lost because of "
-             "it, which is when the last of its nodes is served again. Losses of a node that "
-             "another agent has rejected do not count, since they are due to a lack of capacity",
+             "it, which is when the last of its nodes is served again. A node that a surviving "
+             "agent rejects, for example because it is full, stops counting at that rejection",
      .from = "the agent's last failure", .undefined = "it has not failed"},
 };
 

@@ -22,7 +22,7 @@ Test(analysis_setting, words_follow_all_quantities)
 static void check_special_values(const sim_group *group, const sim_key *keys, size_t n)
 {
     static const char *const continuous[] = {"tie-seed", "join", "handover-rate", "step", "spread",
-                                             "drain-time", "slack", NULL};
+                                             "drain-time", "slack", "centre", NULL};
     g_autoptr(GRegex) special = g_regex_new("; (0|-1)( [a-z/%]+)?: ", 0, 0, NULL);
     for (size_t k = 0; k < n; k++) {
         const sim_key *key = &keys[k];
