@@ -7,6 +7,7 @@
 #include <math.h>
 
 #include "models/measure/recorders.h"
+#include "models/systems/virtual.h"
 
 /* An agent that has returned carries its share once its load is this part of the mean. */
 #define SHARE 0.8
@@ -124,6 +125,23 @@ void model_measure_update(model_measure *m, uint32_t agent)
 
 /* ---- Begin and end ------------------------------------------------------------------------ */
 
+/* Under VRRP a node registers with a group, whose master changes with each takeover. */
+static void count_bound_nodes(const model_measure *m, failed *x)
+{
+    const model_places *places = m->setup.places;
+    if (!places || !places->virtual_agents) {
+        x->nodes_bound = m->failures->agents[x->what->agent].bound;
+        return;
+    }
+    x->has_groups = true;
+    for (uint32_t g = 0; g < places->virtual_agents->n; g++) {
+        if (!model_virtuals_serve(&places->agents[x->what->agent], g))
+            continue;
+        x->groups |= UINT32_C(1) << g;
+        x->nodes_bound += m->failures->agents[g].bound;
+    }
+}
+
 void model_measure_failed(model_measure *m, const model_failure *what)
 {
     struct failures *f = m->failures;
@@ -131,8 +149,9 @@ void model_measure_failed(model_measure *m, const model_failure *what)
     agent_failures *a = &f->agents[what->agent];
     close_windows(m, now);      /* a window that began just now stays open */
     open_window(m);
-    failed x = {.what = what, .began_ns = now, .ended_ns = SIM_NEVER, .nodes_bound = a->bound,
-                .share_ns = -1, .overshoot = -1, .window_open = true};
+    failed x = {.what = what, .began_ns = now, .ended_ns = SIM_NEVER, .share_ns = -1,
+                .overshoot = -1, .window_open = true};
+    count_bound_nodes(m, &x);
     g_array_append_val(f->all, x);
     for (uint32_t i = 0; i < m->setup.n_agents; i++)
         f->agents[i].returning = false;     /* the new failure would distort the measurement */

@@ -11,6 +11,8 @@ typedef struct failed {
     const model_failure *what;
     int64_t began_ns, ended_ns;     /* ended_ns: SIM_NEVER during the failure */
     uint32_t nodes_bound;           /* measured nodes that were registered with the agent */
+    bool has_groups;                /* nodes register with VRRP groups instead of agents */
+    uint32_t groups;                /* a bit for each group whose master the agent was */
     uint32_t nodes_hit;             /* nodes that lost a packet because of the failure */
     uint32_t bound_hit;             /* nodes_hit that were registered with the agent */
     int64_t last_loss_ns;           /* see the metric recovery_time; 0: no packet was lost */

@@ -28,11 +28,18 @@ static void bind_to(struct failures *f, node_failures *n, uint16_t agent)
     n->now = (stay){agent, f->all->len, 0};
 }
 
-/* Was the node registered with this agent when the agent's failure began? */
-static bool was_bound(const node_failures *n, uint16_t agent, uint32_t failure)
+/* Did the agent of this failure serve the nodes that were registered with `registrar`? */
+static bool failed_for(const failed *x, uint16_t registrar)
 {
-    return (n->now.agent == agent && n->now.from < failure) ||
-           (n->before.agent == agent && n->before.from < failure && n->before.to >= failure);
+    return x->has_groups ? registrar < 8 * sizeof x->groups && (x->groups >> registrar & 1)
+                         : registrar == x->what->agent;
+}
+
+/* Was the node registered with the failing agent when the failure, number `failure`, began? */
+static bool was_bound(const node_failures *n, const failed *x, uint32_t failure)
+{
+    return (failed_for(x, n->now.agent) && n->now.from < failure) ||
+           (failed_for(x, n->before.agent) && n->before.from < failure && n->before.to >= failure);
 }
 
 /* The last failure of an agent, if it still affects a node registered there; otherwise 0. */
@@ -184,7 +191,7 @@ static void count_hit(struct failures *f, uint32_t node, uint32_t failure)
     if (!g_hash_table_add(f->hit, GSIZE_TO_POINTER(key)))
         return;
     x->nodes_hit++;
-    x->bound_hit += was_bound(n, (uint16_t)x->what->agent, failure);
+    x->bound_hit += was_bound(n, x, failure);
 }
 
 /* Has the application sent nothing for a while? A transfer that waits to retransmit is not idle. */
