@@ -64,3 +64,16 @@ double analysis_explain_clock(analysis_results *r, int64_t run_id)
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
     return analysis_clock_of(r, id);
 }
+
+double analysis_setting_s(analysis_results *r, int64_t run_id, const char *key)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, 0, key,
+        "SELECT quantity(value) FROM run_param WHERE run_id = ?1 AND key = ?3");
+    return analysis_row(r, s) ? sqlite3_column_double(s, 0) : 0;
+}
+
+bool analysis_setting_is(analysis_results *r, int64_t run_id, const char *key, const char *value)
+{
+    g_autofree char *recorded = analysis_recorded(r, run_id, key);
+    return g_strcmp0(recorded, value) == 0;
+}

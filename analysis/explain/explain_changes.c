@@ -9,17 +9,32 @@
 static void read_event(analysis_results *r, int64_t run_id, int64_t id, analysis_service *service)
 {
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, id, service->agent,
-        "SELECT e.kind FROM event e JOIN node a ON a.run_id = e.run_id"
+        "SELECT e.kind, e.t_ns / 1e9 FROM event e JOIN node a ON a.run_id = e.run_id"
         " AND a.node_id = e.to_node_id WHERE e.run_id = ?1 AND e.mn_id = ?2 AND a.name = ?3"
         " AND e.kind IN ('registered', 'move', 'rehomed')"
         " AND e.t_ns / 1e9 BETWEEN %.9f AND %.9f ORDER BY e.t_ns LIMIT 1", service->from_s,
         service->to_s);
-    if (analysis_row(r, s))
+    if (analysis_row(r, s)) {
         service->event = analysis_column(s, 0);
+        service->event_s = sqlite3_column_double(s, 1);
+    }
 }
 
-/* Returns the kind of event that made a node leave an agent, or NULL if there is none. A failure
- * of the agent comes first; then an expired binding, a registration timeout or a rejection. */
+/* The run reviews services once a second, so it may notice a new master that much later. The sign
+ * before from_node_id makes SQLite search by mn_id, which few events lack. */
+static bool is_takeover(analysis_results *r, int64_t run_id, const analysis_service *service)
+{
+    static const double NOTICED_WITHIN_S = 2;
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, service->agent_id, NULL,
+        "SELECT 1 FROM event WHERE run_id = ?1 AND mn_id IS NULL AND kind = 'group-taken'"
+        " AND +from_node_id = ?2 AND t_ns / 1e9 BETWEEN %.9f AND %.9f LIMIT 1",
+        service->from_s - NOTICED_WITHIN_S, service->from_s + 1e-6);
+    return analysis_row(r, s);
+}
+
+/* Returns the kind of event that made a node leave an agent, or NULL if there is none. A failure of
+ * the agent that lasted until then comes first; then an expired binding, a registration timeout or
+ * a rejection. */
 static const char *read_trouble(analysis_results *r, int64_t run_id, int64_t id,
                           const analysis_service *before, double until_s)
 {
@@ -30,15 +45,19 @@ static const char *read_trouble(analysis_results *r, int64_t run_id, int64_t id,
         " WHERE run_id = ?1 AND a.name = ?3 AND (e.mn_id = ?2 AND (e.kind = 'mn-expired' OR"
         "   e.kind IN ('timeout', 'refused') AND e.to_node_id = a.node_id) OR"
         "  e.from_node_id = a.node_id AND e.t_ns / 1e9 <= %.9f AND"
-        "  e.kind IN ('agent-failed', 'agent-hung', 'agent-isolated', 'agent-left'))"
+        "  e.kind IN ('agent-failed', 'agent-hung', 'agent-isolated', 'agent-left') AND NOT EXISTS"
+        "  (SELECT 1 FROM event b WHERE b.run_id = ?1 AND b.mn_id IS NULL AND b.t_ns > e.t_ns"
+        "   AND b.kind = 'agent-recovered' AND +b.from_node_id = a.node_id"
+        "   AND b.t_ns / 1e9 < %.9f))"
         " AND e.t_ns / 1e9 BETWEEN %.9f AND %.9f ORDER BY e.mn_id IS NOT NULL, e.t_ns DESC LIMIT 1",
-        before->to_s + 1e-6, before->from_s, until_s);
+        before->to_s + 1e-6, before->to_s - 1e-6, before->from_s, until_s);
     if (analysis_row(r, s))
         trouble = analysis_column(s, 0);
     return trouble;
 }
 
-/* Find the last decision after since_s that sent the node to this agent. */
+/* Find the last decision after since_s that sent the node to this agent. A decision does not count
+ * if the node ignored it or its attempt failed, or if a failover may have overtaken it. */
 static void read_decision(analysis_results *r, int64_t run_id, int64_t id, double since_s,
                           analysis_service *service)
 {
@@ -49,8 +68,14 @@ static void read_decision(analysis_results *r, int64_t run_id, int64_t id, doubl
         " JOIN node h ON h.run_id = d.run_id AND h.node_id = d.ha_id"
         " JOIN node t ON t.run_id = d.run_id AND t.node_id = d.target_id"
         " WHERE d.run_id = ?1 AND mn_id = ?2 AND t.name = ?3 AND outcome = 'sent'"
-        " AND t_ns / 1e9 BETWEEN %.9f AND %.9f ORDER BY t_ns DESC LIMIT 1", since_s,
-        service->from_s);
+        " AND t_ns / 1e9 BETWEEN %.9f AND %.9f AND NOT EXISTS (SELECT 1 FROM event e"
+        "  WHERE e.run_id = ?1 AND e.mn_id = ?2 AND e.t_ns > d.t_ns AND e.t_ns / 1e9 < %.9f"
+        "  AND (e.kind IN ('switch-ignored', 'redirect-ignored')"
+        "   OR e.kind IN ('refused', 'timeout') AND e.to_node_id = d.target_id))"
+        " AND NOT EXISTS (SELECT 1 FROM failure f JOIN run_param p USING (run_id)"
+        "  WHERE run_id = ?1 AND f.node_id = d.ha_id AND f.began_ns > d.t_ns AND f.kind <> 'leave'"
+        "  AND f.began_ns / 1e9 < %.9f AND p.key = 'system.kind' AND p.value <> 'none')"
+        " ORDER BY t_ns DESC LIMIT 1", since_s, service->from_s, service->from_s, service->from_s);
     if (analysis_row(r, s)) {
         service->decider = analysis_column(s, 0);
         service->branch = analysis_column(s, 1);
@@ -87,8 +112,10 @@ void analysis_read_changes(analysis_results *r, int64_t run_id, int64_t id,
         read_misled(r, run_id, id, service);
         if (g_strcmp0(service->event, "rehomed") != 0)
             read_decision(r, run_id, id, before ? before->from_s : 0, service);
-        if (before && !service->decider)
-            service->trouble = read_trouble(r, run_id, id, before, service->from_s);
+        if (!before || service->decider)
+            continue;
+        service->trouble = read_trouble(r, run_id, id, before, service->from_s);
+        service->is_takeover = is_takeover(r, run_id, service);
     }
     guint n = story->services->len;
     const analysis_service *last = n ? g_ptr_array_index(story->services, n - 1) : NULL;

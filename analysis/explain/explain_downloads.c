@@ -42,3 +42,14 @@ GPtrArray *analysis_read_downloads(analysis_results *r, int64_t run_id,
     }
     return all;
 }
+
+const char *analysis_transfers_word(analysis_results *r, int64_t run_id)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
+        "SELECT CASE ifnull(group_concat(DISTINCT d.value), 'down')"
+        " WHEN 'down' THEN 'downloads' WHEN 'up' THEN 'uploads' ELSE 'transfers' END"
+        " FROM run_param m JOIN run_param d"
+        " ON d.run_id = m.run_id AND d.key = substr(m.key, 1, length(m.key) - 5) || 'direction'"
+        " WHERE m.run_id = ?1 AND m.key GLOB 'traffic*.model' AND m.value = 'downloads'");
+    return analysis_row(r, s) ? analysis_column(s, 0) : "transfers";
+}

@@ -14,6 +14,11 @@ typedef struct threat {
     double from_s, to_s;
 } threat;
 
+typedef struct agent_absence {
+    int64_t agent;
+    analysis_period period;
+} agent_absence;
+
 /* ---- evidence of a run ------------------------------------------------------------------- */
 
 static char *key_of(int64_t agent, int64_t time)
@@ -117,6 +122,30 @@ static void read_threats(analysis_evidence *e)
     }
 }
 
+static void read_failure_periods(analysis_evidence *e)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(e->r, e->run_id,
+        "SELECT node_id, began_ns / 1e9, ifnull(ended_ns / 1e9, 9e999) FROM failure"
+        " WHERE run_id = ?1");
+    while (analysis_row(e->r, s)) {
+        const agent_absence absence = {sqlite3_column_int64(s, 0),
+                                       {sqlite3_column_double(s, 1), sqlite3_column_double(s, 2)}};
+        g_array_append_val(e->failures, absence);
+    }
+}
+
+static double handover_latency_s(analysis_results *r, int64_t run_id)
+{
+    static const double RANDOM_DELAY_S = 1;     /* before DAD: RFC 4862 5.4.2 */
+    const double link_s = analysis_setting_s(r, run_id, "access.l2-delay");
+    const double dad_s = analysis_setting_s(r, run_id, "access.dad-timeout");
+    if (analysis_setting_is(r, run_id, "access.detect-by", "advertisements"))
+        return link_s + analysis_setting_s(r, run_id, "access.ra-max-interval") + RANDOM_DELAY_S +
+               dad_s;
+    return link_s + analysis_setting_s(r, run_id, "access.movement-detection") +
+           (analysis_setting_is(r, run_id, "access.dad", "on") ? dad_s : 0);
+}
+
 bool analysis_run_has_failover(analysis_results *r, int64_t run_id)
 {
     g_autofree char *system = analysis_recorded(r, run_id, "system.kind");
@@ -137,12 +166,17 @@ analysis_evidence *analysis_evidence_new(analysis_results *r, int64_t run_id)
                                        (GDestroyNotify)g_array_unref);
     e->threats = g_array_new(FALSE, FALSE, sizeof(threat));
     e->messages = g_array_new(FALSE, FALSE, sizeof(analysis_lost_message));
+    e->cell_changes = g_array_new(FALSE, FALSE, sizeof(double));
+    e->expiries = g_array_new(FALSE, FALSE, sizeof(double));
+    e->failures = g_array_new(FALSE, FALSE, sizeof(agent_absence));
     g_autoptr(GPtrArray) runs = analysis_group_runs(r, &run_id, 1, NULL);
     if (!read_overloads(e) && runs)
         read_loads(e, g_ptr_array_index(runs, 0));
     read_signalling(e);
     read_refused(e);
     read_threats(e);
+    read_failure_periods(e);
+    e->handover_s = handover_latency_s(r, run_id);
     e->has_failover = analysis_run_has_failover(r, run_id);
     e->split_brains = analysis_read_split_brains(r, run_id);
     e->outages = analysis_read_failure_outages(r, run_id);
@@ -158,7 +192,10 @@ void analysis_evidence_free(analysis_evidence *e)
     g_array_unref(e->threats);
     g_array_unref(e->split_brains);
     g_hash_table_unref(e->outages);
+    g_array_unref(e->failures);
     g_array_unref(e->messages);
+    g_array_unref(e->cell_changes);
+    g_array_unref(e->expiries);
     g_free(e);
 }
 
@@ -191,6 +228,15 @@ double analysis_signalling_share(const analysis_evidence *e, int64_t agent, int6
     return find(e->signalling, agent, second);
 }
 
+bool analysis_was_out(const analysis_evidence *e, int64_t agent, analysis_period period)
+{
+    ANALYSIS_EACH_IN(const agent_absence, absence, e->failures)
+        if (absence->agent == agent && absence->period.from_s < period.to_s &&
+            absence->period.to_s > period.from_s)
+            return true;
+    return false;
+}
+
 /* ---- evidence of a node ------------------------------------------------------------------ */
 
 analysis_reason analysis_reason_of_link(const char *kind)
@@ -218,11 +264,8 @@ static analysis_reason reason_of_message(const char *cause, const char *kind, bo
 }
 
 /* A switch message that is lost while an agent serves the node costs no packet: the node stays. */
-void analysis_read_messages(analysis_evidence *e, int64_t mn_id)
+static void read_messages(analysis_evidence *e, int64_t mn_id)
 {
-    if (e->mn_id == mn_id)
-        return;
-    e->mn_id = mn_id;
     g_array_set_size(e->messages, 0);
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, mn_id, NULL,
         "WITH done AS MATERIALIZED (SELECT t_ns AS done_ns FROM event WHERE run_id = ?1"
@@ -243,6 +286,30 @@ void analysis_read_messages(analysis_evidence *e, int64_t mn_id)
                                      (const char *)sqlite3_column_text(s, 3), m.resolves);
         g_array_append_val(e->messages, m);
     }
+}
+
+static void read_node_times(analysis_evidence *e, const char *sql, GArray *times)
+{
+    g_array_set_size(times, 0);
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, e->mn_id, NULL, "%s", sql);
+    while (analysis_row(e->r, s)) {
+        const double t_s = sqlite3_column_double(s, 0);
+        g_array_append_val(times, t_s);
+    }
+}
+
+void analysis_read_node_evidence(analysis_evidence *e, int64_t mn_id)
+{
+    if (e->mn_id == mn_id)
+        return;
+    e->mn_id = mn_id;
+    read_messages(e, mn_id);
+    read_node_times(e, "SELECT began_ns / 1e9 FROM (SELECT began_ns, node_id, lag(node_id) OVER"
+                       " (ORDER BY began_ns, ended_ns) AS previous FROM node_path"
+                       " WHERE run_id = ?1 AND mn_id = ?2) WHERE node_id <> previous",
+                    e->cell_changes);
+    read_node_times(e, "SELECT t_ns / 1e9 FROM event WHERE run_id = ?1 AND mn_id = ?2"
+                       " AND kind = 'mn-expired'", e->expiries);
 }
 
 const analysis_lost_message *analysis_last_lost(const analysis_evidence *e, bool resolves,
@@ -287,18 +354,29 @@ bool analysis_was_told(const analysis_evidence *e, int64_t mn_id, const analysis
         "SELECT 1 FROM (SELECT t_ns FROM decision WHERE run_id = ?1 AND mn_id = ?2"
         "  AND outcome = 'sent' UNION ALL SELECT t_ns FROM event WHERE run_id = ?1 AND mn_id = ?2"
         "  AND kind = 'switch-answered') WHERE t_ns / 1e9 BETWEEN %.9f AND %.9f LIMIT 1",
-        service->from_s, service->to_s);
+        fmax(service->from_s, service->to_s - RESOLVING_S), service->to_s);
     return analysis_row(e->r, s);
 }
 
-double analysis_time_since_cell(const analysis_evidence *e, int64_t mn_id,
-                                const analysis_loss_row *row)
+bool analysis_is_near_handover(const analysis_evidence *e, double second)
 {
-    g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, mn_id, NULL,
-        "SELECT ended_ns / 1e9 FROM node_path WHERE run_id = ?1 AND mn_id = ?2 AND node_id = %"
-        G_GINT64_FORMAT " AND began_ns / 1e9 <= %.9f ORDER BY 1 DESC LIMIT 1", row->place,
-        row->second);
-    return analysis_row(e->r, s) ? row->second - sqlite3_column_double(s, 0) : 0;
+    ANALYSIS_EACH_IN(const double, change_s, e->cell_changes)
+        if (second + 1 > *change_s && second < *change_s + e->handover_s + 1)
+            return true;
+    return false;
+}
+
+bool analysis_has_expired(const analysis_evidence *e, const analysis_node_story *story,
+                          double second)
+{
+    double since_s = second - REGISTERING_S;
+    ANALYSIS_EACH(const analysis_service, s, story->services)
+        if (s->from_s + AFTER_S <= second)
+            since_s = fmax(since_s, s->from_s);
+    ANALYSIS_EACH_IN(const double, expired_s, e->expiries)
+        if (*expired_s >= since_s && *expired_s < second + 1)
+            return true;
+    return false;
 }
 
 /* Attacks may have effects until nodes register again. */

@@ -32,8 +32,12 @@ typedef struct analysis_evidence {
     bool has_failover;
     GArray *split_brains;       /* analysis_period */
     GHashTable *outages;        /* as analysis_read_failure_outages returns them */
-    int64_t mn_id;              /* node of `messages`; -1: none was read yet */
+    GArray *failures;           /* the periods in which agents were out of service */
+    double handover_s;          /* the longest handover latency that the settings allow */
+    int64_t mn_id;              /* node of the next three members; -1: none was read yet */
     GArray *messages;           /* analysis_lost_message, by time */
+    GArray *cell_changes;       /* double: when the node changed its cell */
+    GArray *expiries;           /* double: when its registration expired */
 } analysis_evidence;
 
 /* Packets that a node lost at one place, for one cause, in one second. */
@@ -46,7 +50,6 @@ typedef struct analysis_loss_row {
 analysis_evidence *analysis_evidence_new(analysis_results *results, int64_t run_id);
 void analysis_evidence_free(analysis_evidence *e);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_evidence, analysis_evidence_free)
-bool analysis_run_has_failover(analysis_results *results, int64_t run_id);
 
 /* Was the agent overloaded in this second, or so near to it that its queue may be full? */
 bool analysis_met_overload(const analysis_evidence *e, int64_t agent, double second);
@@ -55,20 +58,23 @@ double analysis_nearest_overload(const analysis_evidence *e, int64_t agent, doub
 /* The share of this second that the agent spent on signalling. */
 double analysis_signalling_share(const analysis_evidence *e, int64_t agent, int64_t second);
 bool analysis_is_attacked(const analysis_evidence *e, bool by_flood, double second);
+/* Was the agent out of service at any time of this period? */
+bool analysis_was_out(const analysis_evidence *e, int64_t agent, analysis_period period);
 /* The reason for a loss on a full link. kind: of the place, such as `access-router`. */
 analysis_reason analysis_reason_of_link(const char *kind);
 
-/* Load the lost messages of a node. Call this before analysis_last_lost. */
-void analysis_read_messages(analysis_evidence *e, int64_t mn_id);
+/* Load a node's lost messages, changes of cell and expiries, which the functions below need. */
+void analysis_read_node_evidence(analysis_evidence *e, int64_t mn_id);
 /* The last message of this kind whose loss may still have effects in this second; or NULL. A lost
  * message of registration explains nothing once a later registration has succeeded. */
 const analysis_lost_message *analysis_last_lost(const analysis_evidence *e, bool resolves,
                                                 double second);
 bool analysis_was_refused(const analysis_evidence *e, const analysis_node_story *story,
                           double second);
-/* Was the node told to switch agents during this service? */
+/* Was the node told to switch agents in the last seconds of this service? */
 bool analysis_was_told(const analysis_evidence *e, int64_t mn_id, const analysis_service *service);
-/* Returns the seconds between the node's departure from a cell and the loss of its packets in that
- * cell, or 0 if no visit to the cell is recorded. */
-double analysis_time_since_cell(const analysis_evidence *e, int64_t mn_id,
-                                const analysis_loss_row *row);
+/* Does this second overlap a handover of the node, or the second after it? */
+bool analysis_is_near_handover(const analysis_evidence *e, double second);
+/* Has the node's registration expired within REGISTERING_S, and no service begun since? */
+bool analysis_has_expired(const analysis_evidence *e, const analysis_node_story *story,
+                          double second);

@@ -7,6 +7,8 @@
 
 /* In a planned handback, both agents are master until an advertisement crosses the link. */
 static const double HANDBACK_S = 0.1;
+/* A binding that is missing only later than this after a takeover may have expired instead. */
+static const double FIRST_LOSS_S = 5;
 
 GArray *analysis_read_split_brains(analysis_results *r, int64_t run_id)
 {
@@ -36,13 +38,13 @@ bool analysis_lacked_binding(analysis_results *r, int64_t run_id, const analysis
     ANALYSIS_EACH(const analysis_service, service, story->services)
         if (service->from_s <= second && second < service->to_s)
             now = service;
-    if (!now || now == story->services->pdata[0])
+    if (!now || !now->is_takeover)
         return false;
     /* Losses are recorded by the second, so those of the second of the takeover prove nothing. */
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, story->id, NULL,
         "SELECT 1 FROM node_loss WHERE run_id = ?1 AND mn_id = ?2 AND cause = 'no-binding'"
         " AND node_id = %" G_GINT64_FORMAT " AND t_ns / 1e9 BETWEEN %.9f AND %.9f LIMIT 1",
-        now->agent_id, ceil(now->from_s), second);
+        now->agent_id, ceil(now->from_s), fmin(second, now->from_s + FIRST_LOSS_S));
     return analysis_row(r, s);
 }
 

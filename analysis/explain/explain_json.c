@@ -73,6 +73,8 @@ static void put_json_setbacks(const analysis_node_story *story, GString *out)
 {
     analysis_json_begin(out, 2, "failed_attempts", '[');
     ANALYSIS_EACH_IN(const analysis_setback, setback, story->setbacks) {
+        if (setback->succeeded)
+            continue;
         analysis_json_begin(out, 4, NULL, '{');
         analysis_json_text(out, "agent", setback->agent);
         analysis_json_number(out, "ended_s", setback->to_s);

@@ -6,34 +6,23 @@
 #include <math.h>
 #include <string.h>
 
-typedef struct story_reader {
-    analysis_results *r;
-    int64_t run_id;
-    analysis_node_story *story;         /* or NULL */
-    bool knows_changes;
-} story_reader;
-
-static void take_explained_node(story_reader *x, int64_t mn_id)
+/* Most nodes of a large run keep their first agent, and so have no changes to read. */
+static analysis_node_story *story_for_losses(analysis_results *r, int64_t run_id, int64_t mn_id)
 {
-    if (x->story && x->story->id == mn_id)
-        return;
-    g_clear_pointer(&x->story, analysis_node_story_free);
-    x->story = analysis_node_story_new("", mn_id);
-    x->knows_changes = false;
-    analysis_read_services(x->r, x->run_id, mn_id, x->story);
+    analysis_node_story *story = analysis_node_story_new("", mn_id);
+    analysis_read_services(r, run_id, mn_id, story);
+    const analysis_service *first = story->services->len ? story->services->pdata[0] : NULL;
+    if (first && first->ended)
+        analysis_read_changes(r, run_id, mn_id, story);
+    return story;
 }
 
-/* If the node was changing its agent, find out why: the old agent may have failed. */
-static analysis_reason reason_of(story_reader *x, analysis_evidence *e,
-                                 const analysis_loss_row *row)
+/* causes: interned name -> int64_t, its packets. Returns the new sum of this cause. */
+static int64_t add_to_cause(GHashTable *causes, const char *cause, int64_t packets)
 {
-    analysis_reason reason = analysis_explain_loss(e, x->story, row);
-    analysis_reason gap = analysis_gap_at(x->story, row->second);
-    if (x->knows_changes || (gap != ANALYSIS_REASON_CHANGE && gap != ANALYSIS_REASON_LEFT))
-        return reason;
-    analysis_read_changes(x->r, x->run_id, x->story->id, x->story);
-    x->knows_changes = true;
-    return analysis_explain_loss(e, x->story, row);
+    if (!g_hash_table_contains(causes, cause))
+        g_hash_table_insert(causes, (gpointer)cause, g_new0(int64_t, 1));
+    return *(int64_t *)g_hash_table_lookup(causes, cause) += packets;
 }
 
 /* Make indexed temporary copies of this run's rows in `event` and `decision`, which have no index
@@ -56,9 +45,14 @@ static void end_copies(analysis_results *r)
 }
 
 bool analysis_explain_reasons(analysis_results *r, int64_t run_id, double from_s, double to_s,
-                              int64_t reasons[ANALYSIS_N_REASONS], GError **error)
+                              int64_t reasons[ANALYSIS_N_REASONS], const char **other_cause,
+                              GError **error)
 {
-    story_reader x = {.r = r, .run_id = run_id};
+    g_autoptr(analysis_node_story) story = NULL;
+    g_autoptr(GHashTable) other_causes = g_hash_table_new_full(NULL, NULL, NULL, g_free);
+    int64_t most = 0;
+    if (other_cause)
+        *other_cause = NULL;
     memset(reasons, 0, ANALYSIS_N_REASONS * sizeof *reasons);
     begin_copies(r, run_id);
     g_autoptr(analysis_evidence) known = analysis_evidence_new(r, run_id);
@@ -67,15 +61,23 @@ bool analysis_explain_reasons(analysis_results *r, int64_t run_id, double from_s
         " JOIN node USING (run_id, node_id) WHERE run_id = ?1 AND t_ns >= %.0f AND t_ns < %.0f"
         " ORDER BY mn_id", from_s * 1e9, fmin(to_s * 1e9, 9e18));
     while (analysis_row(r, s)) {
-        take_explained_node(&x, sqlite3_column_int64(s, 0));
+        if (!story || story->id != sqlite3_column_int64(s, 0)) {
+            analysis_node_story_free(story);
+            story = story_for_losses(r, run_id, sqlite3_column_int64(s, 0));
+        }
         const analysis_loss_row row = {
             .place = sqlite3_column_int64(s, 1), .kind = (const char *)sqlite3_column_text(s, 2),
             .cause = (const char *)sqlite3_column_text(s, 3),
             .second = sqlite3_column_double(s, 4)};
-        reasons[reason_of(&x, known, &row)] += sqlite3_column_int64(s, 5);
+        const analysis_reason reason = analysis_explain_loss(known, story, &row);
+        reasons[reason] += sqlite3_column_int64(s, 5);
+        if (reason != ANALYSIS_REASON_OTHER || !other_cause)
+            continue;
+        const char *cause = g_intern_string(row.cause);
+        const int64_t sum = add_to_cause(other_causes, cause, sqlite3_column_int64(s, 5));
+        *other_cause = sum > most ? cause : *other_cause;
+        most = MAX(most, sum);
     }
-    if (x.story)
-        analysis_node_story_free(x.story);
     end_copies(r);
     return analysis_undamaged(r, error);
 }

@@ -1,42 +1,87 @@
-/* See explain_reasons.h. SPDX-License-Identifier: GPL-3.0-or-later */
+/* See explain_reasons.h. The rules go from the strongest evidence to the weakest: the cause of the
+ * drop, a recorded outage, the outcome of a registration, and events near the loss. Each rule needs
+ * a record of its own, so that only ANALYSIS_REASON_OTHER is reached by default.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "analysis/explain/explain_reasons.h"
 
 #include <math.h>
 #include <string.h>
 
-/* After this time in the new cell, a node has usually sent its Binding Update. */
-enum { HANDOVER_S = 1 };
+/* The time between two services, or after the last one, and the AFTER_S that follow it. */
+typedef struct service_gap {
+    const analysis_service *before;     /* NULL: there is no such gap */
+    const analysis_service *next;       /* NULL: no agent served the node again */
+    const char *trouble;                /* the event that ended `before`; or NULL */
+} service_gap;
 
-/* Why the service `before` ended. next and trouble may be NULL. */
-static analysis_reason reason_after(const analysis_node_story *story,
-                                    const analysis_service *before, const analysis_service *next,
-                                    const char *trouble)
+/* A node that was reassigned also drops packets until its new agent's acknowledgement arrives. */
+static double gap_end_s(const analysis_service *next)
 {
-    const bool is_drained = g_strcmp0(trouble, "agent-left") == 0 && next &&
-                            g_strcmp0(next->event, "move") == 0;
-    if (trouble && g_str_has_prefix(trouble, "agent-") && !is_drained)
-        return ANALYSIS_REASON_FAILURE;
-    if (analysis_time_at_home(story, before->to_s, next ? next->from_s : story->end_s) > 0)
-        return ANALYSIS_REASON_HANDOVER;
-    return next || !analysis_node_has_left(story) ? ANALYSIS_REASON_CHANGE : ANALYSIS_REASON_LEFT;
+    if (!next)
+        return INFINITY;
+    return fmax(next->from_s + AFTER_S, next->decider ? next->event_s : 0);
 }
 
-analysis_reason analysis_gap_at(const analysis_node_story *story, double second)
+static service_gap gap_at(const analysis_node_story *story, double second)
 {
-    ANALYSIS_EACH_IN(const analysis_pause, pause, story->pauses)
-        if (pause->agent && second + 1 > pause->from_s && second < pause->to_s + RESOLVING_S)
-            return ANALYSIS_REASON_FAILURE;
+    service_gap gap = {0};
     for (guint i = 1; i <= story->services->len; i++) {
         const analysis_service *before = g_ptr_array_index(story->services, i - 1);
         const analysis_service *next = i < story->services->len
             ? g_ptr_array_index(story->services, i) : NULL;
-        const char *trouble = next ? next->trouble : story->trouble;
-        if (before->ended && second + 1 > before->to_s &&
-            (!next || second < next->from_s + AFTER_S))
-            return reason_after(story, before, next, trouble);
+        if (before->ended && second + 1 > before->to_s && second < gap_end_s(next))
+            gap = (service_gap){before, next, next ? next->trouble : story->trouble};
     }
-    return ANALYSIS_REASON_OTHER;
+    return gap;
+}
+
+/* When the node last left home in this gap before the end of this second; or 0. */
+static double left_home_s(const analysis_node_story *story, const service_gap *gap, double second)
+{
+    double left_s = 0;
+    ANALYSIS_EACH_IN(const analysis_pause, pause, story->pauses)
+        if (!pause->agent && pause->to_s > gap->before->to_s && pause->from_s < second + 1)
+            left_s = pause->to_s;
+    return left_s;
+}
+
+static bool is_reassignment(const analysis_service *next)
+{
+    return next && (next->decider || g_strcmp0(next->event, "move") == 0);
+}
+
+/* Is the node without service in this second because of a failure? A node that leaves home turns
+ * to its last agent, which may have failed in the meantime. */
+static bool is_failure_gap(const analysis_evidence *e, const analysis_node_story *story,
+                           const service_gap *gap, double second)
+{
+    ANALYSIS_EACH_IN(const analysis_pause, pause, story->pauses)
+        if (pause->agent && second + 1 > pause->from_s && second < pause->to_s + AFTER_S)
+            return true;
+    if (!gap->before)
+        return false;
+    const double away_s = left_home_s(story, gap, second);
+    if (away_s > 0)
+        return away_s < second + 1 && (!gap->next || second < gap->next->from_s) &&
+               analysis_was_out(e, gap->before->agent_id, (analysis_period){away_s, away_s + 1});
+    const bool is_drained = g_strcmp0(gap->trouble, "agent-left") == 0 &&
+                            is_reassignment(gap->next);
+    return gap->trouble && g_str_has_prefix(gap->trouble, "agent-") && !is_drained;
+}
+
+/* A switch lasts from the order to the new service. Any other change of agent explains only the
+ * losses next to it. */
+static bool is_switching(const analysis_evidence *e, const analysis_node_story *story,
+                         const service_gap *gap, double second)
+{
+    if (!gap->before || left_home_s(story, gap, second) > 0)
+        return false;
+    if (!gap->next)
+        return second < gap->before->to_s + RESOLVING_S &&
+               analysis_was_told(e, story->id, gap->before);
+    return gap->next->agent_id != gap->before->agent_id &&
+           (is_reassignment(gap->next) || second + 1 > gap->next->from_s - AFTER_S);
 }
 
 static bool is_discovery_stalled(const analysis_evidence *e, double second)
@@ -108,11 +153,10 @@ static bool is_served_soon(const analysis_node_story *story, double second)
     return false;
 }
 
-/* The reason for a loss shortly after a service began, or ANALYSIS_REASON_OTHER. Until the
- * acknowledgement has passed the agent's queue, the node itself drops packets. */
-static analysis_reason reason_of_arrival(const analysis_evidence *e,
-                                         const analysis_node_story *story,
-                                         const analysis_loss_row *row)
+/* Could an overload have delayed the node's registration? Until the Binding Update has passed the
+ * agent's queue, packets go to the old cell; until the acknowledgement has, the node drops them. */
+static bool is_backlogged(const analysis_evidence *e, const analysis_node_story *story,
+                          const analysis_loss_row *row)
 {
     const analysis_service *before = NULL, *now = NULL;
     ANALYSIS_EACH(const analysis_service, s, story->services)
@@ -121,17 +165,18 @@ static analysis_reason reason_of_arrival(const analysis_evidence *e,
             now = s;
         }
     if (!now)
-        return ANALYSIS_REASON_OTHER;
-    if (row->second >= now->from_s + INTERVAL_S)
-        return strcmp(row->kind, "mobile-node") == 0 &&
-               analysis_met_overload(e, now->agent_id, row->second)
-            ? ANALYSIS_REASON_BACKLOG : ANALYSIS_REASON_OTHER;
-    if (analysis_met_overload(e, now->agent_id, row->second) ||
-        (before && analysis_met_overload(e, before->agent_id, now->from_s)))
-        return ANALYSIS_REASON_BACKLOG;
-    if (strcmp(row->kind, "mobile-node") != 0)
-        return ANALYSIS_REASON_OTHER;
-    return before ? ANALYSIS_REASON_CHANGE : ANALYSIS_REASON_START;
+        return false;
+    const bool is_new = row->second < now->from_s + INTERVAL_S;
+    if (is_new && before && analysis_met_overload(e, before->agent_id, row->second))
+        return true;
+    const bool waits = is_new || row->second + 1 > now->to_s ||
+                       strcmp(row->kind, "mobile-node") == 0 || strcmp(row->cause, "detached") == 0;
+    return waits && analysis_met_overload(e, now->agent_id, row->second);
+}
+
+static bool lacks_binding(const analysis_loss_row *row)
+{
+    return strcmp(row->cause, "no-binding") == 0 || is_unresolved(row->cause);
 }
 
 /* The reason if the redundancy system has lost the packet, or ANALYSIS_REASON_OTHER. After a split
@@ -145,29 +190,54 @@ static analysis_reason reason_of_failover(const analysis_evidence *e,
     ANALYSIS_EACH_IN(const analysis_period, period, e->split_brains)
         if (row->second + 1 > period->from_s && row->second < period->to_s + RESOLVING_S)
             return ANALYSIS_REASON_SPLIT_BRAIN;
-    const bool lacks_binding = strcmp(row->cause, "no-binding") == 0 || is_unresolved(row->cause);
-    return lacks_binding && analysis_lacked_binding(e->r, e->run_id, story, row->second)
+    return lacks_binding(row) && analysis_lacked_binding(e->r, e->run_id, story, row->second)
         ? ANALYSIS_REASON_UNSYNCHRONISED : ANALYSIS_REASON_OTHER;
 }
 
-/* Why no agent served the node, or why its packets could not be routed. otherwise: the reason if no
- * lost message, refusal or attack explains it better. */
-static analysis_reason reason_of_gap(analysis_evidence *e, const analysis_node_story *story,
-                                     const analysis_loss_row *row, analysis_reason otherwise)
+/* Has the node's first registration yet to take effect? */
+static bool is_starting(const analysis_node_story *story, const analysis_loss_row *row)
 {
-    analysis_read_messages(e, story->id);
-    bool served = is_served(story, row);
-    const analysis_reason recorded = analysis_setback_reason(story, row->second, otherwise);
-    if (e->has_failover && (strcmp(row->cause, "no-binding") == 0 || is_unresolved(row->cause)) &&
+    if (story->services->len == 0)
+        return true;
+    const analysis_service *first = story->services->pdata[0];
+    return row->second < first->from_s + (is_unresolved(row->cause) ? AFTER_S : 0);
+}
+
+/* The node itself drops packets until the acknowledgement of its first registration arrives. */
+static bool awaits_first_reply(const analysis_node_story *story, const analysis_loss_row *row)
+{
+    return strcmp(row->kind, "mobile-node") == 0 && row->second < story->registered_s;
+}
+
+/* Does a handover drop packets in this way? */
+static bool is_typical_of_handover(const analysis_loss_row *row)
+{
+    return strcmp(row->cause, "detached") == 0 || strcmp(row->cause, "no-link") == 0;
+}
+
+/* The reason if the run has recorded what kept the node from a new binding, which says more than
+ * the failure that ended its old one; or ANALYSIS_REASON_OTHER. */
+static analysis_reason reason_of_obstacle(const analysis_evidence *e,
+                                          const analysis_node_story *story,
+                                          const analysis_loss_row *row)
+{
+    if (e->has_failover && lacks_binding(row) &&
         analysis_master_lacked_binding(e->r, e->run_id, story, row->second))
         return ANALYSIS_REASON_UNSYNCHRONISED;
-    if (!served && is_discovery_stalled(e, row->second))
-        return ANALYSIS_REASON_DISCOVERY;
-    if (otherwise == ANALYSIS_REASON_FAILURE)
-        return otherwise;
-    if (recorded == ANALYSIS_REASON_FAILED_TARGET ||
-        (recorded == ANALYSIS_REASON_REFUSED && !served))
-        return recorded;
+    if (is_served(story, row))
+        return ANALYSIS_REASON_OTHER;
+    if (analysis_met_binding_limit(story, row->second))
+        return ANALYSIS_REASON_REFUSED;
+    return is_discovery_stalled(e, row->second) ? ANALYSIS_REASON_DISCOVERY : ANALYSIS_REASON_OTHER;
+}
+
+/* The reason if a lost message, a rejection or an attack preceded the loss; or
+ * ANALYSIS_REASON_OTHER. */
+static analysis_reason reason_of_earlier_event(const analysis_evidence *e,
+                                               const analysis_node_story *story,
+                                               const analysis_loss_row *row, bool switches)
+{
+    const bool served = is_served(story, row);
     const analysis_reason by_failover = served ? reason_of_failover(e, story, row)
                                                : ANALYSIS_REASON_OTHER;
     if (by_failover != ANALYSIS_REASON_OTHER)
@@ -176,59 +246,65 @@ static analysis_reason reason_of_gap(analysis_evidence *e, const analysis_node_s
         ? analysis_last_lost(e, true, row->second) : NULL;
     if (m)
         return m->reason;
-    bool changes = otherwise == ANALYSIS_REASON_CHANGE && is_served_soon(story, row->second);
-    if (!served && !changes && analysis_was_refused(e, story, row->second))
+    if (!served && !(switches && is_served_soon(story, row->second)) &&
+        analysis_was_refused(e, story, row->second))
         return ANALYSIS_REASON_REFUSED;
     m = analysis_last_lost(e, false, row->second);
     if (m && m->reason != ANALYSIS_REASON_DISCOVERY)
         return m->reason;
-    bool starting = otherwise == ANALYSIS_REASON_START && story->services->len > 0;
-    if (!starting && analysis_is_attacked(e, false, row->second))
-        return ANALYSIS_REASON_ATTACK;
-    if (recorded != ANALYSIS_REASON_OTHER)
-        return recorded;
-    return otherwise == ANALYSIS_REASON_OTHER ? reason_of_arrival(e, story, row) : otherwise;
+    const bool will_start = is_starting(story, row) && story->services->len > 0;
+    return !will_start && analysis_is_attacked(e, false, row->second) ? ANALYSIS_REASON_ATTACK
+                                                                      : ANALYSIS_REASON_OTHER;
 }
 
-/* An agent tunnels to the node's old cell until it has processed the Binding Update. If that takes
- * longer than a handover, the update was lost or is waiting in a queue. */
-static analysis_reason reason_of_handover(analysis_evidence *e, const analysis_node_story *story,
-                                          const analysis_loss_row *row)
+/* The reason if only the state of the node at that time is known. */
+static analysis_reason reason_of_state(const analysis_evidence *e, const analysis_node_story *story,
+                                       const analysis_loss_row *row, bool switches)
 {
-    if (strcmp(row->cause, "detached") != 0 ||
-        analysis_time_since_cell(e, story->id, row) < HANDOVER_S)
-        return ANALYSIS_REASON_HANDOVER;
-    analysis_read_messages(e, story->id);
-    const analysis_lost_message *m = analysis_last_lost(e, false, row->second);
-    if (m && m->reason != ANALYSIS_REASON_DISCOVERY)
-        return m->reason;
-    ANALYSIS_EACH(const analysis_service, s, story->services)
-        if (s->from_s < row->second + 1 && row->second < s->to_s &&
-            analysis_met_overload(e, s->agent_id, row->second))
-            return ANALYSIS_REASON_BACKLOG;
-    return ANALYSIS_REASON_HANDOVER;
+    if (is_starting(story, row))
+        return ANALYSIS_REASON_START;
+    if (switches)
+        return ANALYSIS_REASON_CHANGE;
+    if (is_backlogged(e, story, row))
+        return ANALYSIS_REASON_BACKLOG;
+    if (awaits_first_reply(story, row))
+        return ANALYSIS_REASON_START;
+    if (analysis_has_expired(e, story, row->second))
+        return ANALYSIS_REASON_EXPIRED;
+    return analysis_is_near_handover(e, row->second) ? ANALYSIS_REASON_HANDOVER
+                                                     : ANALYSIS_REASON_OTHER;
 }
 
-/* What looks like a change of agent may be part of an outage that a failure has caused. A binding
- * may also have ended without any switch, for example because it expired. */
-static analysis_reason confirm_change(const analysis_evidence *e, const analysis_node_story *story,
-                                      double second)
+/* The reason for a loss whose cause does not tell it. */
+static analysis_reason infer_reason(const analysis_evidence *e, const analysis_node_story *story,
+                                    const analysis_loss_row *row)
 {
-    if (analysis_is_in_failure_outage(e->outages, story->id, second))
+    const service_gap gap = gap_at(story, row->second);
+    const bool in_outage = analysis_is_in_failure_outage(e->outages, story->id, row->second);
+    const bool starts = is_starting(story, row);
+    if (!in_outage && story->left_s > 0 && row->second + 1 > story->left_s)
+        return ANALYSIS_REASON_LEFT;
+    if (!in_outage && is_typical_of_handover(row) &&
+        (starts || analysis_is_near_handover(e, row->second)))
+        return starts ? ANALYSIS_REASON_START : ANALYSIS_REASON_HANDOVER;
+    analysis_reason reason = reason_of_obstacle(e, story, row);
+    if (reason != ANALYSIS_REASON_OTHER)
+        return reason;
+    if (is_failure_gap(e, story, &gap, row->second))
         return ANALYSIS_REASON_FAILURE;
-    bool was_overloaded = false;
-    for (guint i = 1; i <= story->services->len; i++) {
-        const analysis_service *before = g_ptr_array_index(story->services, i - 1);
-        const analysis_service *next = i < story->services->len
-            ? g_ptr_array_index(story->services, i) : NULL;
-        if (!before->ended || second + 1 <= before->to_s ||
-            (next && second >= next->from_s + INTERVAL_S))
-            continue;
-        if (next ? next->agent_id != before->agent_id : analysis_was_told(e, story->id, before))
-            return ANALYSIS_REASON_CHANGE;
-        was_overloaded = analysis_met_overload(e, before->agent_id, second);
-    }
-    return was_overloaded ? ANALYSIS_REASON_BACKLOG : ANALYSIS_REASON_OTHER;
+    const analysis_reason setback = gap.before || starts
+        ? analysis_setback_reason(story, row->second) : ANALYSIS_REASON_OTHER;
+    if (setback == ANALYSIS_REASON_FAILED_TARGET)
+        return setback;
+    if (in_outage)
+        return ANALYSIS_REASON_FAILURE;
+    if (setback == ANALYSIS_REASON_REFUSED && !is_served(story, row))
+        return setback;
+    const bool switches = is_switching(e, story, &gap, row->second);
+    reason = reason_of_earlier_event(e, story, row, switches);
+    if (reason == ANALYSIS_REASON_OTHER)
+        reason = setback;
+    return reason != ANALYSIS_REASON_OTHER ? reason : reason_of_state(e, story, row, switches);
 }
 
 analysis_reason analysis_explain_loss(analysis_evidence *e, const analysis_node_story *story,
@@ -244,19 +320,6 @@ analysis_reason analysis_explain_loss(analysis_evidence *e, const analysis_node_
         return ANALYSIS_REASON_REFUSED;
     if (find_reason(row->cause, &reason))
         return reason;
-    const analysis_service *first = story->services->len ? story->services->pdata[0] : NULL;
-    double since_s = first ? first->from_s + (is_unresolved(row->cause) ? AFTER_S : 0) : INFINITY;
-    bool started = row->second >= since_s;
-    bool moving = strcmp(row->cause, "detached") == 0 || strcmp(row->cause, "no-link") == 0;
-    analysis_reason gap = started ? analysis_gap_at(story, row->second) : ANALYSIS_REASON_START;
-    if (moving && is_gone)
-        return ANALYSIS_REASON_LEFT;
-    if (moving && started)
-        return gap == ANALYSIS_REASON_LEFT ? gap : reason_of_handover(e, story, row);
-    if (moving)
-        return gap;
-    if (is_gone && gap == ANALYSIS_REASON_LEFT)
-        return gap;
-    reason = reason_of_gap(e, story, row, gap);
-    return reason == ANALYSIS_REASON_CHANGE ? confirm_change(e, story, row->second) : reason;
+    analysis_read_node_evidence(e, story->id);
+    return infer_reason(e, story, row);
 }

@@ -62,25 +62,27 @@ void analysis_read_services(analysis_results *r, int64_t run_id, int64_t id,
 {
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, id, NULL,
         "SELECT a.name, began_ns / 1e9, coalesce(ended_ns, simulated_ns) / 1e9,"
-        " ended_ns IS NOT NULL, simulated_ns / 1e9, EXISTS (SELECT 1 FROM run_param p"
-        "  WHERE p.run_id = ?1 AND (key = 'mobile-nodes.session-length' AND value <> '0 s'"
-        "   OR key = 'mobility.model' AND value = 'trace')), node_id"
+        " ended_ns IS NOT NULL, simulated_ns / 1e9, node_id"
         " FROM node_service s JOIN run USING (run_id)"
         " JOIN node a USING (run_id, node_id) WHERE run_id = ?1 AND mn_id = ?2 ORDER BY 2");
     while (analysis_row(r, s)) {
         analysis_service *service = g_new0(analysis_service, 1);
         service->agent = analysis_column(s, 0);
-        service->agent_id = sqlite3_column_int64(s, 6);
+        service->agent_id = sqlite3_column_int64(s, 5);
         service->from_s = sqlite3_column_double(s, 1);
         service->to_s = sqlite3_column_double(s, 2);
         service->ended = sqlite3_column_int(s, 3) != 0;
         story->end_s = sqlite3_column_double(s, 4);
-        story->may_leave = sqlite3_column_int(s, 5) != 0;
         g_ptr_array_add(story->services, service);
     }
-    g_autoptr(sqlite3_stmt) left = analysis_explain_query(r, run_id, id, NULL,
-        "SELECT t_ns / 1e9 FROM event WHERE run_id = ?1 AND mn_id = ?2 AND kind = 'mn-left'");
-    story->left_s = analysis_row(r, left) ? sqlite3_column_double(left, 0) : 0;
+    g_autoptr(sqlite3_stmt) life = analysis_explain_query(r, run_id, id, NULL,
+        "SELECT min(t_ns) FILTER (WHERE kind = 'mn-left') / 1e9,"
+        " min(t_ns) FILTER (WHERE kind = 'registered') / 1e9 FROM event"
+        " WHERE run_id = ?1 AND mn_id = ?2");
+    if (analysis_row(r, life)) {
+        story->left_s = sqlite3_column_double(life, 0);
+        story->registered_s = sqlite3_column_double(life, 1);
+    }
     read_contests(r, run_id, story);
     analysis_read_pauses(r, run_id, story);
     analysis_read_setbacks(r, run_id, story);
@@ -90,5 +92,6 @@ bool analysis_node_has_left(const analysis_node_story *story)
 {
     guint n = story->services->len;
     const analysis_service *last = n ? g_ptr_array_index(story->services, n - 1) : NULL;
-    return story->may_leave && last && last->ended && !last->given_up && !story->trouble;
+    /* A node deregisters as it leaves, so the two times may differ by a round trip. */
+    return story->left_s > 0 && last && last->ended && story->left_s < last->to_s + 1;
 }

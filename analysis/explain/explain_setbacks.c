@@ -3,7 +3,12 @@
 
 #include "analysis/explain/explain_private.h"
 
+#include <math.h>
 #include <string.h>
+
+/* A node that follows an order reaches its target within ORDER_S. After a rejection, it needs up to
+ * NEXT_AGENT_S to register with the next agent of its list. */
+static const double ORDER_S = 2, NEXT_AGENT_S = 5;
 
 /* Returns the event that began the agent's last failure or shutdown between two times, or NULL. */
 static const char *failure_between(analysis_results *r, int64_t run_id, int64_t agent,
@@ -17,20 +22,34 @@ static const char *failure_between(analysis_results *r, int64_t run_id, int64_t 
     return analysis_row(r, s) ? analysis_column(s, 0) : NULL;
 }
 
+static bool has_led_to_service(const analysis_node_story *story, const analysis_setback *attempt)
+{
+    ANALYSIS_EACH(const analysis_service, service, story->services)
+        if (service->agent_id == attempt->agent_id && service->from_s >= attempt->from_s &&
+            service->from_s <= attempt->to_s)
+            return true;
+    return false;
+}
+
 /* Keep an attempt that has ended, if anything went wrong in it. An agent that rejects a node has
  * replied, and so has a draining agent unless the node timed out, so neither counts as failed. */
 static void end_attempt(analysis_results *r, int64_t run_id, analysis_setback *attempt,
-                        GArray *setbacks)
+                        analysis_node_story *story)
 {
     if (!attempt->agent)
         return;
-    /* Without an order, the run has recorded only the end of the attempt. */
+    /* Without an order, the run has recorded only the end of the attempt. Without a timeout, it has
+     * recorded only the order, which the node may never have received. */
     const double since_s = attempt->sender ? attempt->from_s : attempt->to_s;
+    const double until_s = attempt->timed_out ? attempt->to_s
+                                              : fmin(attempt->to_s, attempt->from_s + ORDER_S);
     if (!attempt->status)
-        attempt->failure = failure_between(r, run_id, attempt->agent_id, since_s, attempt->to_s);
+        attempt->failure = failure_between(r, run_id, attempt->agent_id, since_s, until_s);
     const bool is_down = attempt->failure && strcmp(attempt->failure, "agent-left") != 0;
-    if (attempt->status || attempt->timed_out || is_down)
-        g_array_append_val(setbacks, *attempt);
+    const bool has_failed = attempt->status || attempt->timed_out;
+    attempt->succeeded = !has_failed && has_led_to_service(story, attempt);
+    if (has_failed || is_down)
+        g_array_append_val(story->setbacks, *attempt);
     attempt->agent = NULL;
 }
 
@@ -61,43 +80,66 @@ void analysis_read_setbacks(analysis_results *r, int64_t run_id, analysis_node_s
         /* After a switch the node deregisters from its old agent, which is no attempt. */
         const bool deregisters = timed_out && next.agent_id == old_agent;
         old_agent = strcmp(kind, "move") == 0 ? sqlite3_column_int64(s, 5) : -1;
-        if (deregisters)
+        const bool is_order = strcmp(kind, "order") == 0;
+        const bool goes_on = attempt.agent && attempt.agent_id == next.agent_id;
+        if (deregisters || (is_order && goes_on))
             continue;
         attempt.to_s = t_s;
-        if (!attempt.agent || attempt.agent_id != next.agent_id || !(is_refused || timed_out)) {
-            end_attempt(r, run_id, &attempt, story->setbacks);
+        if (!goes_on || !(is_refused || timed_out)) {
+            end_attempt(r, run_id, &attempt, story);
             attempt = next;
         }
-        if (strcmp(kind, "order") == 0) {
+        if (is_order) {
             attempt.sender = analysis_column(s, 4);
         } else if (is_refused || timed_out) {
             attempt.status = is_refused ? sqlite3_column_int(s, 4) : 0;
             attempt.timed_out = timed_out;
-            end_attempt(r, run_id, &attempt, story->setbacks);
+            end_attempt(r, run_id, &attempt, story);
         } else {
             attempt.agent = NULL;
         }
     }
 }
 
+/* The last period without a service that began before until_s. It may have ended before then. */
+static analysis_period last_gap(const analysis_node_story *story, double until_s)
+{
+    analysis_period gap = {0, INFINITY};
+    ANALYSIS_EACH(const analysis_service, service, story->services) {
+        gap.to_s = fmin(gap.to_s, service->from_s);
+        if (service->ended && service->to_s < until_s)
+            gap = (analysis_period){service->to_s, INFINITY};
+    }
+    return gap;
+}
+
 const analysis_setback *analysis_setback_in_gap(const analysis_node_story *story, double until_s)
 {
-    double since_s = 0;
-    ANALYSIS_EACH(const analysis_service, service, story->services)
-        if (service->ended && service->to_s < until_s)
-            since_s = service->to_s;
+    const analysis_period gap = last_gap(story, until_s);
     const analysis_setback *last = NULL;
-    ANALYSIS_EACH_IN(const analysis_setback, setback, story->setbacks)
-        if (setback->to_s >= since_s && setback->from_s < until_s)
+    ANALYSIS_EACH_IN(const analysis_setback, setback, story->setbacks) {
+        /* Without an order, only the end of an attempt is known. */
+        const double known_s = setback->sender ? setback->from_s : setback->to_s;
+        if (setback->to_s >= gap.from_s && setback->from_s < until_s && known_s < gap.to_s)
             last = setback;
+    }
     return last;
 }
 
-analysis_reason analysis_setback_reason(const analysis_node_story *story, double second,
-                                        analysis_reason gap)
+bool analysis_met_binding_limit(const analysis_node_story *story, double second)
+{
+    const analysis_period gap = last_gap(story, second + 1);
+    ANALYSIS_EACH_IN(const analysis_setback, setback, story->setbacks)
+        if (setback->status == ANALYSIS_STATUS_RESOURCES && setback->to_s >= gap.from_s &&
+            setback->to_s < fmin(second + 1, gap.to_s - NEXT_AGENT_S))
+            return second < gap.to_s;
+    return false;
+}
+
+analysis_reason analysis_setback_reason(const analysis_node_story *story, double second)
 {
     const analysis_setback *setback = analysis_setback_in_gap(story, second + 1);
-    if (!setback || (gap != ANALYSIS_REASON_CHANGE && gap != ANALYSIS_REASON_START))
+    if (!setback)
         return ANALYSIS_REASON_OTHER;
     if (setback->failure)
         return ANALYSIS_REASON_FAILED_TARGET;
@@ -135,8 +177,9 @@ void analysis_read_order(analysis_results *r, int64_t run_id, int64_t id,
         .from_s = sqlite3_column_double(s, 0), .to_s = story->to_s, .sender = story->self->name,
         .agent_id = sqlite3_column_int64(s, 1), .agent = analysis_column(s, 2),
         .status = sqlite3_column_int(s, 3), .timed_out = sqlite3_column_int(s, 4) != 0};
+    const double until_s = order->timed_out ? order->to_s : order->from_s + ORDER_S;
     if (!order->status)
-        order->failure = failure_between(r, run_id, order->agent_id, order->from_s, order->to_s);
+        order->failure = failure_between(r, run_id, order->agent_id, order->from_s, until_s);
     node->ignored_order = sqlite3_column_int(s, 5) != 0;
     node->lost_order = sqlite3_column_int(s, 6) != 0;
 }

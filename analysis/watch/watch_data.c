@@ -160,6 +160,7 @@ void analysis_watch_run(analysis_results *r, int64_t run_id, GString *out)
         g_string_append_printf(out, ",\"%s\":", tables[i].name);
         put_page_table(r, run_id, tables[i].sql, out);
     }
+    g_string_append_printf(out, ",\"transfers\":\"%s\"", analysis_transfers_word(r, run_id));
     g_string_append(out, ",\"branches\":{");
     put_words(r, run_id, "SELECT DISTINCT " ANALYSIS_BRANCH " FROM decision JOIN run"
                          " USING (run_id) WHERE run_id = ? AND branch IS NOT NULL ORDER BY 1",

@@ -49,21 +49,53 @@ function rate(bps) {
 
 /* ---- a node ------------------------------------------------------------------------------------- */
 
-/* The same with no decision behind it: what had happened to the node or its last agent since it came to that. */
+/* Indices of the events between two times, both included. */
+function eventsBetween(run, from, to) {
+    const first = countUpTo(run.events.t, from - 1);
+    return Array.from({length: Math.max(0, countUpTo(run.events.t, to) - first)}, (_, i) => first + i);
+}
+
+/* What the run recorded about a change of agent without a decision: a failure of the last agent that lasted until the
+ * node's stay there ended, or what that agent did to a node that then looked for another one. */
 function withoutDecision(run, node, was, before, k) {
-    const e = run.events, s = run.stays, id = run.nodes.id[node], since = s.from[before];
-    let ofAgent = null, ofNode = null, change = null;
-    for (let i = countUpTo(e.t, since - 1); i < e.t.length && e.t[i] <= s.to[k]; i++) {
-        const said = run.troubles[e.kind[i]];
-        if (said && e.t[i] <= s.from[k] && e.node[i] === id)
+    const e = run.events, s = run.stays, id = run.nodes.id[node], agent = run.agents[s.agent[k]];
+    let ofAgent = null, ofNode = null, isUnaided = false;
+    for (const i of eventsBetween(run, s.from[before], s.to[k])) {
+        const said = run.troubles[e.kind[i]], isOwn = e.node[i] === id;
+        if (said && isOwn && e.t[i] <= s.from[k] && (e.to[i] === was.id || e.kind[i] === 'mn-expired'))
             ofNode = said;
-        else if (said && e.t[i] <= s.to[before] && e.node[i] === null && e.from[i] === was.id)
-            ofAgent = said;
-        else if (e.t[i] >= s.from[k] && e.node[i] === id && ['move', 'rehomed'].includes(e.kind[i]))
-            change ??= e.kind[i];
+        else if (e.node[i] === null && e.from[i] === was.id && e.t[i] <= s.to[before])
+            ofAgent = e.kind[i] === 'agent-recovered' && e.t[i] < s.to[before] ? null : said ?? ofAgent;
+        else if (isOwn && e.t[i] >= s.from[k] && e.to[i] === agent.id && e.kind[i] === 'rehomed')
+            isUnaided = true;
     }
-    const trouble = ofAgent ?? (change === 'rehomed' ? ofNode : null);
+    const trouble = ofAgent ?? (isUnaided ? ofNode : null);
     return trouble ? `${was.name} ${trouble}` : `it came from ${was.name}`;
+}
+
+/* Does decision i explain stay k? It does not if the node ignored it or its attempt failed, if the node found the agent
+ * unaided, or if the deciding agent failed in between. */
+function hasLedTo(run, i, k) {
+    const d = run.decisions, e = run.events, s = run.stays;
+    return !eventsBetween(run, d.t[i] + 1, s.to[k]).some(j => {
+        const kind = e.kind[j], isEarlier = e.t[j] < s.from[k], atTarget = e.to[j] === d.target[i];
+        if (e.node[j] === null)
+            return isEarlier && e.from[j] === d.agent[i] && ['agent-failed', 'agent-hung', 'agent-isolated'].includes(kind);
+        return e.node[j] === d.node[i] && (isEarlier
+            ? kind.endsWith('-ignored') || (atTarget && ['refused', 'timeout'].includes(kind))
+            : atTarget && kind === 'rehomed');
+    });
+}
+
+/* " (its load 44 %, here 16 % as reported 0.5 s earlier)". A redirection may rest on projected loads, which the run does
+ * not record. */
+function compared(run, i) {
+    const d = run.decisions;
+    const [own, here, what, unit] = d.by_queue[i]
+        ? [d.own_load[i], d.target_load[i], run.rates ? 'load' : 'queue', ' %']
+        : [d.own_count[i], d.target_count[i], 'nodes', ''];
+    return here === null || d.age[i] === null || (d.branch[i] === 'first-bu' && own <= here) ? ''
+        : ` (its ${what} ${own}${unit}, here ${here}${unit} as reported ${(d.age[i] / 1000).toFixed(1)} s earlier)`;
 }
 
 /* Why the node came to the agent of stay k. The decision may be older than the stay before: the node
@@ -75,18 +107,13 @@ function reason(run, node, k) {
         before--;
     const first = before < s.starts[node], since = first ? 0 : s.from[before];
     for (let i = countUpTo(d.t, s.from[k]) - 1; i >= 0 && d.t[i] >= since; i--)
-        if (d.node[i] === run.nodes.id[node] && d.target[i] === agent.id) {
-            const [own, here, what, unit] = d.by_queue[i]
-                ? [d.own_load[i], d.target_load[i], run.rates ? 'load' : 'queue', ' %']
-                : [d.own_count[i], d.target_count[i], 'nodes', ''];
-            const compared = here === null || d.age[i] === null ? ''
-                : ` (its ${what} ${own}${unit}, here ${here}${unit} as reported ${(d.age[i] / 1000).toFixed(1)} s earlier)`;
-            return `${run.agents[run.agentOf.get(d.agent[i])].name} sent it here because ${run.branches[d.branch[i]]}${compared}`;
-        }
+        if (d.node[i] === run.nodes.id[node] && d.target[i] === agent.id && hasLedTo(run, i, k))
+            return `${run.agents[run.agentOf.get(d.agent[i])].name} sent it here because ${run.branches[d.branch[i]]}` +
+                compared(run, i);
     if (first)
         return 'it registered here first';
     const was = run.agents[s.agent[before]];
-    return was === agent ? 'it registered here again' : withoutDecision(run, node, was, before, k);
+    return was === agent ? 'the same agent served it again' : withoutDecision(run, node, was, before, k);
 }
 
 function lossesOf(run, node) {
@@ -136,7 +163,7 @@ function nodeStory(data, run, name) {
             element('h3', {}, 'Lost packets: ' + all.toLocaleString('en')),
             list(lost.slice(0, 6).map(l => [
                 `${l.packets.toLocaleString('en')} at ${l.place}: ${run.causes[l.cause]}, first at `, atTime(data, l.t)])),
-            ...(slow.length ? [element('h3', {}, `Slowest of ${plural(slow.length, 'download')}`),
+            ...(slow.length ? [element('h3', {}, `Slowest of ${plural(slow.length, run.transfers.slice(0, -1))}`),
                                list(slow.slice(0, 5).map(i => download(data, run, i)))] : [])];
 }
 
@@ -215,7 +242,7 @@ function classes(run) {
     const rows = c.name.map((name, i) => cells('td', chooser('class', name), c.nodes[i].toLocaleString('en'),
         c.loss[i] === null ? '-' : (c.loss[i] * 100).toFixed(2) + ' %', seconds(c.delay[i]),
         (censored.has(name) ? '\u2265 ' : '') + seconds(c.download[i])));
-    const head = cells('th', 'class', 'nodes', 'loss', 'delay p99', 'download');
+    const head = cells('th', 'class', 'nodes', 'loss', 'delay p99', run.transfers.slice(0, -1));
     return rows.length ? [element('h3', {}, 'Node classes, after the warm-up'), element('table', {}, head, ...rows)] : [];
 }
 
@@ -245,7 +272,7 @@ function highlights(data, run, ofClass) {
     const measured = i => run.downloads.began[i] >= run.warm_up && counts(run.downloads.node[i]);
     const slow = slowestDownloads(run, null).filter(measured).slice(0, 5).map(i =>
         [chooser('node', run.nodes.name[run.nodeOf.get(run.downloads.node[i])]), ': ', ...download(data, run, i)]);
-    return [list(items), ...classes(run), ...(slow.length ? [element('h3', {}, 'Slowest downloads'), list(slow)] : []),
+    return [list(items), ...classes(run), ...(slow.length ? [element('h3', {}, 'Slowest ' + run.transfers), list(slow)] : []),
             ...(losers.length ? [element('h3', {}, 'Nodes with the most loss'), list(losers)] : [])];
 }
 

@@ -12,29 +12,6 @@
 
 /* ---- causes of loss -------------------------------------------------------------------------- */
 
-/* Only advice that names the keys behind a reason is given. Other advice prescribes a value, which
- * the scenario may have already. */
-static const char *keys_behind(analysis_reason reason)
-{
-    switch (reason) {
-    case ANALYSIS_REASON_REFUSED:
-    case ANALYSIS_REASON_FAILED_TARGET:
-    case ANALYSIS_REASON_START:
-    case ANALYSIS_REASON_LEFT:
-    case ANALYSIS_REASON_HANDOVER:
-    case ANALYSIS_REASON_ACCESS:
-    case ANALYSIS_REASON_CORRESPONDENT:
-    case ANALYSIS_REASON_HOME_LINK:
-    case ANALYSIS_REASON_BACKHAUL:
-    case ANALYSIS_REASON_RADIO:
-    case ANALYSIS_REASON_SIZE:
-    case ANALYSIS_REASON_KEYS:
-        return analysis_reasons[reason].advice;
-    default:
-        return NULL;
-    }
-}
-
 /* The advice for the reason that lost most on this occasion. The bottleneck explains overload. */
 static const char *advice_on(const capacity_losses *losses, analysis_occasion occasion)
 {
@@ -43,7 +20,7 @@ static const char *advice_on(const capacity_losses *losses, analysis_occasion oc
     for (int i = 0; occasion != ANALYSIS_OVERLOAD && i < ANALYSIS_N_REASONS; i++)
         if (analysis_reasons[i].occasion == occasion && losses->by[i] > most) {
             most = losses->by[i];
-            advice = keys_behind((analysis_reason)i);
+            advice = losses->advice[i];
         }
     return advice;
 }
@@ -73,8 +50,7 @@ void capacity_loss_lines(const capacity_losses *losses, GPtrArray *lines)
     for (int i = 0; i < ANALYSIS_N_REASONS; i++) {
         const analysis_reason_text *reason = &analysis_reasons[i];
         if (!words[reason->occasion])
-            add_loss_line(losses, losses->by[i], reason->words, keys_behind((analysis_reason)i),
-                          lines);
+            add_loss_line(losses, losses->by[i], reason->words, losses->advice[i], lines);
     }
 }
 

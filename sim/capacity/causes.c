@@ -71,15 +71,20 @@ bool capacity_explain(capacity_policy *p, analysis_results *recorded, int64_t ru
     const capacity_try *t = capacity_nearest(p);
     const double warm_up_s = analysis_warm_up_s(recorded, run_id);
     int64_t packets[ANALYSIS_N_REASONS], all = 0;
-    if (!analysis_explain_reasons(recorded, run_id, warm_up_s, INFINITY, packets, error))
+    if (!analysis_explain_reasons(recorded, run_id, warm_up_s, INFINITY, packets, NULL, error))
         return false;
     for (int i = 0; i < ANALYSIS_N_REASONS; i++)
         all += packets[i];
     capacity_losses *losses = g_new0(capacity_losses, 1);
     losses->index = t->index;
     losses->lost = capacity_mean(t, "loss_ratio");
-    for (int i = 0; i < ANALYSIS_N_REASONS; i++)
-        losses->by[i] = all > 0 ? losses->lost * (double)packets[i] / (double)all : 0;
+    for (int i = 0; i < ANALYSIS_N_REASONS; i++) {
+        if (packets[i] == 0)
+            continue;
+        losses->by[i] = losses->lost * (double)packets[i] / (double)all;
+        losses->advice[i] = analysis_advice(recorded, run_id, ANALYSIS_ALL_NODES,
+                                            (analysis_reason)i);
+    }
     losses->site = narrowest_site(recorded, run_id);
     losses->requirements = capacity_only_loses(p, t) ? relaxed_limits(p, losses) : NULL;
     capacity_forget_losses(p);

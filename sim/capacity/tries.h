@@ -85,6 +85,7 @@ typedef struct capacity_try {
 typedef struct capacity_losses {
     guint index;                /* of the value */
     double lost, by[ANALYSIS_N_REASONS];
+    const char *advice[ANALYSIS_N_REASONS];     /* see analysis_advice */
     char *site;                 /* the site whose link dropped most packets; or NULL */
     /* Relaxed limits, which allow the losses that no capacity prevents. NULL if even they would not
      * suffice. */

@@ -69,6 +69,10 @@ static void put_run(reason why)
     happen(sink, 10 * S + 5, "registered", MN, SIM_NO_NODE, HA0);
     happen(sink, 51 * S + 5, why == MOVED ? "move" : "rehomed", MN, HA0, HA1);
     put_reason(sink, why);
+    sim_put(sink, node_path, &(sim_row_node_path){.mn_id = MN, .node_id = CELL,
+                                                  .ended_ns = 40 * S});
+    sim_put(sink, node_path, &(sim_row_node_path){.mn_id = MN, .node_id = CELL + 1,
+                                                  .began_ns = 40 * S, .ended_ns = 60 * S});
     for (int64_t t = 0; t < 60; t += 10)
         sim_put(sink, node_load, &(sim_row_node_load){t * S, MN, t < 50 ? HA0 : HA1, 100, 125000,
                                                         "recent"});
@@ -121,7 +125,7 @@ Test(analysis_explain, what_a_crash_costs_is_not_a_move)
     put_run(CRASHED);
     tells((const int64_t[]){[ANALYSIS_OVERLOAD] = 2, [ANALYSIS_START] = 1, [ANALYSIS_FAILURE] = 24,
                             [ANALYSIS_HANDOVER] = 4, [ANALYSIS_OTHERWISE] = 32},
-          "ha0 had crashed, so it looked for another agent");
+          "ha0 had crashed, and the node looked for another agent");
 }
 
 /* The node left because its agent did not answer, not because other agents refused it
@@ -131,7 +135,7 @@ Test(analysis_explain, an_agent_that_does_not_answer)
     put_run(SILENT);
     tells((const int64_t[]){[ANALYSIS_OVERLOAD] = 2, [ANALYSIS_START] = 1, [ANALYSIS_CHANGE] = 24,
                             [ANALYSIS_HANDOVER] = 4, [ANALYSIS_OTHERWISE] = 32},
-          "ha0 stopped replying, so it looked for another agent");
+          "ha0 stopped replying, and the node looked for another agent");
 }
 
 /* The same cause on two occasions is two losses, each with its own time. */
@@ -189,11 +193,11 @@ Test(analysis_explain, a_whole_run_from_a_time_on)
     GError *error = NULL;
     int64_t on[ANALYSIS_N_OCCASIONS], reasons[ANALYSIS_N_REASONS];
     g_autoptr(analysis_results) results = analysis_results_open("x.db", &error);
-    cr_assert(analysis_explain_reasons(results, 1, 40, INFINITY, reasons, &error));
+    cr_assert(analysis_explain_reasons(results, 1, 40, INFINITY, reasons, NULL, &error));
     analysis_occasions_of(reasons, on);
     cr_assert(on[ANALYSIS_START] == 0 && on[ANALYSIS_OVERLOAD] == 0 && on[ANALYSIS_HANDOVER] == 4 &&
               on[ANALYSIS_FAILURE] == 24 && on[ANALYSIS_OTHERWISE] == 32);
-    cr_assert(analysis_explain_reasons(results, 1, 0, INFINITY, reasons, &error));
+    cr_assert(analysis_explain_reasons(results, 1, 0, INFINITY, reasons, NULL, &error));
     analysis_occasions_of(reasons, on);
     cr_assert(on[ANALYSIS_START] == 1 && on[ANALYSIS_OVERLOAD] == 2);
 }

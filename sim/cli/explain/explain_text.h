@@ -13,7 +13,9 @@ char *sim_explain_failure(const char *kind, double clock_s, double began_s, doub
 bool sim_explain_overview(analysis_results *results, int64_t run_id, const char *again, bool json,
                           GString *out, GError **error);
 /* Print how many packets were lost for which reason. */
-void sim_explain_reasons(const int64_t reasons[ANALYSIS_N_REASONS], GString *out);
+/* other_cause: as analysis_explain_reasons returns it; may be NULL. */
+void sim_explain_reasons(const int64_t reasons[ANALYSIS_N_REASONS], const char *other_cause,
+                         GString *out);
 void sim_explain_agents(const analysis_agent_story *story, GString *out);
 /* Print what happened in the ten seconds that contain at_s. json: as members of an object. */
 bool sim_explain_moment(analysis_results *results, int64_t run_id, const char *again, double at_s,
