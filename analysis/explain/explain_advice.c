@@ -111,6 +111,22 @@ static const char *failover_advice(const advice_case *c, double outage_s)
         : NULL;
 }
 
+/* An agent that hangs also blocks the registrations of nodes that its peers serve. */
+static const char *sync_advice(const advice_case *c)
+{
+    const bool waits = case_sets(c, "system.sync", "before-ack") ||
+                       (case_sets(c, "system.sync", "default") &&
+                        case_sets(c, "system.kind", "active-standby"));
+    return waits && analysis_run_has_failover(c->r, c->run_id) &&
+           case_has(c, "SELECT 1 FROM failure f CROSS JOIN event e USING (run_id) WHERE" OF_NODE
+                       " AND f.kind = 'hang' AND e.kind = 'mn-expired' AND t_ns >= began_ns"
+                       " AND ifnull(t_ns <= ended_ns, 1) AND NOT EXISTS (SELECT 1 FROM node_service"
+                       "  s WHERE s.run_id = ?1 AND s.mn_id = e.mn_id AND s.node_id = f.node_id"
+                       "  AND f.began_ns BETWEEN s.began_ns AND ifnull(s.ended_ns, 9e18))")
+        ? "A registration expired while another agent hung. In this run, an agent acknowledges a "
+          "registration only when its peers have a copy: see `sync` in [system]." : NULL;
+}
+
 /* The advice is about the failure with the longest total outage. */
 static const char *failure_advice(const advice_case *c)
 {
@@ -131,6 +147,9 @@ static const char *failure_advice(const advice_case *c)
         " AND detail = '130' AND t_ns >= (SELECT min(began_ns) FROM failure WHERE run_id = ?1)");
     if (!kind || strcmp(kind, "leave") == 0)
         return met_limit ? rejection_advice(c) : NULL;
+    const char *on_sync = strcmp(kind, "hang") == 0 ? sync_advice(c) : NULL;
+    if (on_sync)
+        return on_sync;
     if (strcmp(kind, "hang") == 0 && !sqlite3_column_int(s, IS_MUTE))
         return "The hung agent still sent its advertisements and heartbeats, so that even failover "
                "misses it: see `hang-control` in [failure].";
@@ -184,15 +203,8 @@ static const char *handover_advice(const advice_case *c)
 
 static const char *expiry_advice(const advice_case *c)
 {
-    const bool waits = case_sets(c, "system.sync", "before-ack") ||
-                       (case_sets(c, "system.sync", "default") &&
-                        case_sets(c, "system.kind", "active-standby"));
-    return waits && analysis_run_has_failover(c->r, c->run_id) &&
-           case_has(c, "SELECT 1 FROM failure f JOIN event e USING (run_id) WHERE" OF_NODE
-                       " AND f.kind = 'hang' AND e.kind = 'mn-expired' AND t_ns >= began_ns"
-                       " AND ifnull(t_ns <= ended_ns, 1)")
-        ? "A registration expired while an agent hung. In this run, an agent acknowledges a "
-          "registration only when its peers have a copy: see `sync` in [system]." : CHART;
+    const char *advice = sync_advice(c);
+    return advice ? advice : CHART;
 }
 
 const char *analysis_advice(analysis_results *r, int64_t run_id, int64_t mn_id,

@@ -62,9 +62,10 @@ static bool is_failure_gap(const analysis_evidence *e, const analysis_node_story
     if (!gap->before)
         return false;
     const double away_s = left_home_s(story, gap, second);
+    const analysis_period first_attempt = {away_s, fmin(away_s, second) + 1};
     if (away_s > 0)
         return away_s < second + 1 && (!gap->next || second < gap->next->from_s) &&
-               analysis_was_out(e, gap->before->agent_id, (analysis_period){away_s, away_s + 1});
+               analysis_was_out(e, gap->before->agent_id, first_attempt);
     const bool is_drained = g_strcmp0(gap->trouble, "agent-left") == 0 &&
                             is_reassignment(gap->next);
     return gap->trouble && g_str_has_prefix(gap->trouble, "agent-") && !is_drained;

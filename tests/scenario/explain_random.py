@@ -31,7 +31,7 @@ def failure_section(trouble: str, agent: int, draw: random.Random) -> str:
         return ""
     at = draw.randint(15, 40)
     return (f"[failure of-ha{agent}]\nagent = ha{agent}\nat = {at} s\n"
-            f"until = {at + draw.randint(5, 50)} s\n"
+            f"until = {at + draw.randint(11, 50)} s\n"
             + ("kind = hang\nhang-control = off\n" if trouble == "mute" else f"kind = {trouble}\n"))
 
 
