@@ -109,9 +109,9 @@ static void read_threats(analysis_evidence *e)
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, 0, NULL,
         "SELECT k.value, a.value, u.value FROM run_param k"
         " LEFT JOIN run_param a ON a.run_id = k.run_id"
-        "  AND a.key = rtrim(k.key, 'kind') || 'at'"
+        "  AND a.key = substr(k.key, 1, length(k.key) - 4) || 'at'"
         " LEFT JOIN run_param u ON u.run_id = k.run_id"
-        "  AND u.key = rtrim(k.key, 'kind') || 'until'"
+        "  AND u.key = substr(k.key, 1, length(k.key) - 4) || 'until'"
         " WHERE k.run_id = ?1 AND k.key GLOB 'threat *.kind' AND k.value <> 'false-load'");
     while (analysis_row(e->r, s)) {
         threat t = {

@@ -292,7 +292,7 @@ static void lose_indirectly(model_measure *m, uint32_t node, unsigned direction,
         lose_to(m, node, direction, failure, false);
         return;
     }
-    if (o->failure)         /* it ended during a pause of the application */
+    if (o->failure)         /* the previous outage ended during a pause of the application */
         end_outage(m, node, direction, sim_now(m->setup.net->engine), false);
     extend_streak(m, node, o, packet);
 }
