@@ -231,6 +231,11 @@ static char *doubled(const verdict *v, const analysis_compared *m)
                                   ANALYSIS_JOINT, m->name) : NULL;
 }
 
+static char *classless(const verdict *v, const analysis_compared *m)
+{
+    return m->lacks_classes && m->pairs[v->policy].n > 0 ? with_change(v, m) : NULL;
+}
+
 static void put_verdict_list(const verdict *v, const char *head, entry of)
 {
     g_autoptr(GPtrArray) parts = g_ptr_array_new_with_free_func(g_free);
@@ -371,6 +376,7 @@ void analysis_compare_verdict(const analysis_comparison *c, guint policy, bool b
         put_verdict_list(&v, "Different, neither better nor worse", other);
         put_verdict_list(&v, "Not significant", unsure);
     }
+    put_verdict_list(&v, "Tested only without --by-class", classless);
     put_verdict_list(&v, "Too few values to judge", too_few);
     if (brief)
         return;

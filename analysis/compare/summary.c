@@ -638,6 +638,22 @@ static void put_failure_remarks(const table *t)
         analysis_format_wrap(t->out, analysis_print("%s.", coarse));
 }
 
+/* Queues that overflow without any overload look like a contradiction. */
+static void put_signalling_remark(const table *t)
+{
+    static const double NOTICEABLE = 0.01;      /* of the packets sent */
+    if (analysis_has_table(t->results, "measured_loss") &&
+        analysis_has_much_signalling(t->results, t->ids) && analysis_any(t->results,
+            "SELECT 1 FROM metric sent JOIN metric calm USING (run_id) WHERE run_id IN (%s)"
+            " AND sent.name = 'sent_packets' AND calm.name = 'overloaded_seconds'"
+            " AND calm.value = 0 AND sent.node_id IS NULL AND calm.node_id IS NULL"
+            " AND sent.value * %g <"
+            " (SELECT total(packets) FROM measured_loss l WHERE l.run_id = sent.run_id"
+            "  AND cause = 'queue-full')", t->ids, NOTICEABLE))
+        analysis_format_wrap(t->out, "Load and overload exclude signalling, which also fills the "
+                                     "queues.");
+}
+
 static void summarise_text(analysis_results *r, const GPtrArray *groups,
                            const analysis_style *style, GString *out)
 {
@@ -655,6 +671,7 @@ static void summarise_text(analysis_results *r, const GPtrArray *groups,
         put_in_parts(&whole, put_summary_table, "\n");
     analysis_marks_legend(out->str, out);
     put_failure_remarks(&whole);
+    put_signalling_remark(&whole);
     const char *probes = style->brief ? NULL : analysis_probe_note(r, ids);
     if (probes)
         g_string_append_printf(out, "%s.\n", probes);

@@ -14,8 +14,6 @@
 #include "analysis/base/scale_label.h"
 #include "analysis/figures/plot_draw.h"
 
-/* From this many signalling packets per data packet on, figures of the load mention them. */
-static const double MUCH_SIGNALLING = 0.05;
 
 bool analysis_plot_tell_bound(analysis_plot *p, const analysis_runs *runs, const char *metric,
                               const char *label)
@@ -45,11 +43,7 @@ void analysis_plot_tell_fewer(analysis_plot *p, size_t values, size_t most, cons
 
 void analysis_plot_tell_load(analysis_plot *p)
 {
-    if (analysis_any(p->results,
-            "SELECT 1 FROM metric m WHERE run_id IN (%s) AND name = 'sent_packets'"
-            " AND node_id IS NULL AND value * %g <"
-            " (SELECT total(packets) FROM signalling s WHERE s.run_id = m.run_id)",
-            p->ids, MUCH_SIGNALLING))
+    if (analysis_has_much_signalling(p->results, p->ids))
         analysis_plot_warn(p, "Load does not include signalling");
     const char *note = analysis_estimated_load_note(p->results, p->ids);
     if (note)
