@@ -50,6 +50,7 @@ typedef struct node_failures {
     uint16_t agent;                 /* the agent of the node's last registration */
     stay now, before;               /* the node's current registration, and the one before */
     uint16_t target;                /* agent to which the node must move, or NO_AGENT */
+    int64_t switched_ns;            /* when the node was told to move there */
     uint16_t left;                  /* failed agent that the node has left, or NO_AGENT */
     uint32_t left_failure;          /* number of that failure */
     /* the failure that has made the node switch, or during which its binding has expired, since
@@ -71,7 +72,14 @@ typedef struct agent_failures {
     uint64_t storm_bytes;
 } agent_failures;
 
+/* What happened before the first failure, and therefore needs no failure to happen again. */
+typedef struct failure_baseline {
+    bool has_interruptions;         /* a binding expired, or a node had a long streak of losses */
+    uint64_t delivered, dropped;    /* packets; dropped: in a way that can hit signalling */
+} failure_baseline;
+
 struct failures {
+    failure_baseline baseline;
     GArray *all;                    /* struct failed */
     node_failures *nodes;
     agent_failures *agents;

@@ -12,6 +12,26 @@
 #define PAUSE_NS SIM_SECOND_NS
 /* An ordinary handover or first registration, with DAD, loses packets for less than this time. */
 #define HANDOVER_NS (5 * SIM_SECOND_NS)
+/* Where more than this share of the packets is dropped, registrations fail without a failure. */
+#define CHRONIC_LOSS 0.1
+
+/* ---- The run before its first failure --------------------------------------------------- */
+
+/* An interruption that merely coincides with a failure is attributed to it only if the network was
+ * sound before: no node was interrupted, and the network was not chronically overloaded. */
+static bool was_sound(const struct failures *f)
+{
+    const failure_baseline *b = &f->baseline;
+    return !b->has_interruptions &&
+           (double)b->dropped <= CHRONIC_LOSS * (double)(b->dropped + b->delivered);
+}
+
+/* A slow first registration, as when all nodes start together, interrupts nothing. */
+static void note_interruption(model_measure *m, uint32_t node)
+{
+    if (m->failures->all->len == 0 && m->nodes[node].has_registered)
+        m->failures->baseline.has_interruptions = true;
+}
 
 /* ---- Where a node is registered ------------------------------------------------------ */
 
@@ -48,7 +68,10 @@ static uint32_t not_over(const struct failures *f, const node_failures *n, uint1
     if (agent == NO_AGENT)
         return 0;
     const agent_failures *a = &f->agents[agent];
-    return a->last > n->seen || a->failing ? a->last : 0;
+    if (a->last > n->seen)
+        return a->last;
+    /* A node that has registered with the VRRP group since then has reached another master. */
+    return a->failing && (!model_failed(f, a->last)->has_groups || was_sound(f)) ? a->last : 0;
 }
 
 /* ---- Which failure caused a loss ------------------------------------------------------- */
@@ -57,7 +80,10 @@ static uint32_t not_over(const struct failures *f, const node_failures *n, uint1
 static uint32_t unbound(const struct failures *f, const node_failures *n)
 {
     uint32_t failure = not_over(f, n, n->agent);
-    return failure ? failure : not_over(f, n, n->target);
+    if (failure)
+        return failure;
+    failure = not_over(f, n, n->target);
+    return failure && model_failed(f, failure)->ended_ns > n->switched_ns ? failure : 0;
 }
 
 /* Was the packet tunnelled by the agent that the node has left because of a failure, and which
@@ -118,6 +144,14 @@ static bool is_by_chance(unsigned cause)
            cause == MODEL_CAUSE_LINK_LOSS || cause == MODEL_CAUSE_SCRIPTED;
 }
 
+/* Could a Binding Update have been dropped in the same way as this packet? */
+static bool could_hit_signalling(const model_measure *m, unsigned cause)
+{
+    const model_places *places = m->setup.places;
+    const bool has_priority = places && places->run->settings->home_agents->signalling_priority;
+    return is_by_chance(cause) && !(cause == MODEL_CAUSE_QUEUE_FULL && has_priority);
+}
+
 /* Is the node away from home, and either unregistered or without an agent that serves it? */
 static bool lacks_agent(model_measure *m, uint32_t node)
 {
@@ -128,10 +162,13 @@ static bool lacks_agent(model_measure *m, uint32_t node)
 }
 
 /* The failure that was in progress at some time from from_ns to to_ns, or 0. Of several, it is that
- * of the agent which the node is trying to reach, or else the latest. */
+ * of the agent which the node is trying to reach, or else the latest. Coincidence is the only
+ * evidence here, so the result is 0 unless the network was sound before. */
 static uint32_t failure_during(const model_measure *m, uint32_t node, int64_t from_ns,
                                int64_t to_ns)
 {
+    if (!was_sound(m->failures))
+        return 0;
     const model_places *places = m->setup.places;
     const uint32_t tried = places ? model_mn_hosts_agent(places, node) : NO_AGENT;
     uint32_t found = 0;
@@ -154,12 +191,16 @@ static bool is_rejected_on_arrival(const model_measure *m, uint32_t node)
 
 /* The failure that explains a long streak of losses, or 0. The cause of a loss need not point to
  * the failed agent, which may have dropped only the node's signalling, delayed its peers, or left
- * them full. So it suffices that the streak began during a failure, or close to one. */
+ * them full. So it suffices that the streak began during a failure, or close to one. A
+ * reassignment after the failure has ended is a cause of its own. */
 static uint32_t failure_of_streak(const model_measure *m, uint32_t node, const outage *o)
 {
-    uint32_t failure = unbound(m->failures, &m->failures->nodes[node]);
+    const node_failures *n = &m->failures->nodes[node];
+    const int64_t from_ns = MAX(o->streak_ns - HANDOVER_NS,
+                                n->target == NO_AGENT ? 0 : MIN(n->switched_ns, o->streak_ns));
+    uint32_t failure = unbound(m->failures, n);
     if (!failure)
-        failure = failure_during(m, node, o->streak_ns - HANDOVER_NS, o->streak_ns + HANDOVER_NS);
+        failure = failure_during(m, node, from_ns, o->streak_ns + HANDOVER_NS);
     const bool has_lost_since = failure && (o->is_waiting ||
         model_failed(m->failures, failure)->began_ns <= o->streak_last_ns);
     return has_lost_since && !is_rejected_on_arrival(m, node) ? failure : 0;
@@ -238,6 +279,7 @@ static void judge_streak(model_measure *m, uint32_t node, outage *o)
 {
     if (o->streak_ns == 0 || sim_now(m->setup.net->engine) - o->streak_ns <= HANDOVER_NS)
         return;
+    note_interruption(m, node);
     const uint32_t failure = failure_of_streak(m, node, o);
     if (failure)
         begin_outage(m, node, o, failure);
@@ -306,6 +348,7 @@ void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packe
     const uint32_t node = end / 2;
     outage *o = &f->nodes[node].direction[end % 2];
     const bool goes_on = o->failure && !was_idle(o, sim_now(m->setup.net->engine));
+    f->baseline.dropped += f->all->len == 0 && could_hit_signalling(m, cause);
     if (!goes_on && is_by_chance(cause))
         return;
     const uint32_t failure = failure_of(m, node, where, packet, cause);
@@ -323,6 +366,7 @@ void model_failures_recovered(model_measure *m, const sim_packet *packet, uint32
     uint32_t end = m->setup.flow_ends[packet->flow];
     if (end == NOT_COUNTED)
         return;
+    m->failures->baseline.delivered += m->failures->all->len == 0;
     outage *o = &m->failures->nodes[end / 2].direction[end % 2];
     if (o->failure == 0) {
         if (packet->created_ns >= o->streak_ns)
@@ -405,7 +449,10 @@ void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *tra
         break;
     case MIP6_TRACE_MN_EXPIRED:     /* the binding has expired at the node's last agent */
         bind_to(f, n, NO_AGENT);
-        if (!n->displaced_by && !model_measure_is_at_home(m, node))
+        if (model_measure_is_at_home(m, node))
+            break;
+        note_interruption(m, node);
+        if (!n->displaced_by)
             n->displaced_by = failure_during(m, node, trace->now_ns, trace->now_ns);
         break;
     case MIP6_TRACE_MN_DEREGISTERED:
@@ -421,6 +468,7 @@ void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *tra
         break;
     case MIP6_TRACE_MN_SWITCH:
         n->target = peer;
+        n->switched_ns = trace->now_ns;
         if (!n->displaced_by)
             n->displaced_by = not_over(f, n, n->agent);
         break;
