@@ -17,7 +17,35 @@ const char *analysis_probe_note(analysis_results *r, const char *ids)
                      "traffic" : NULL;
 }
 
-const char *analysis_outage_resolution_note(analysis_results *r, const char *ids)
+/* SQL: the runs among %s whose outages are measured on fluid traffic, with the longest step of that
+ * traffic in seconds. If a run has probes, only they are measured. */
+#define SAMPLED_RUNS \
+    "SELECT run_id, max(quantity(value)) AS step_s FROM run_param s WHERE run_id IN (%s)" \
+    " AND key GLOB 'traffic*.step' AND quantity(value) > 0 AND coalesce((SELECT" \
+    "  max(p.key = substr(s.key, 1, length(s.key) - length('step')) || 'probe') FROM run_param p" \
+    "  WHERE p.run_id = s.run_id AND p.key GLOB 'traffic*.probe' AND p.value = 'on'), 1)" \
+    " GROUP BY run_id"
+
+/* SQL: those of them with outages that may be too short for fluid mode. Such an outage appears as
+ * the gap between two samples, or not at all, so that its node seems to have lost nothing. */
+#define UNRESOLVED_RUNS \
+    "SELECT * FROM (" SAMPLED_RUNS ") f WHERE EXISTS (SELECT 1 FROM outage o" \
+    "  WHERE o.run_id = f.run_id AND ended_ns - began_ns < 3e9 * step_s)" \
+    " OR EXISTS (SELECT 1 FROM metric m WHERE m.run_id = f.run_id" \
+    "  AND name = 'failure_nodes_unhurt' AND value > 0)"
+
+static const char *sampling_note(analysis_results *r, const char *ids)
+{
+    const double step_s = analysis_number(r, "SELECT max(step_s) FROM (" UNRESOLVED_RUNS ")", ids);
+    if (!(step_s > 0))
+        return NULL;
+    return analysis_print("Fluid mode does not resolve outages shorter than a few steps of %s: it "
+                          "may miss most of them and of the nodes hit, and show the others several "
+                          "times too long. To measure them, add a [traffic NAME] section with "
+                          "probe = on and step = 0 s", analysis_format_seconds(step_s));
+}
+
+static const char *sparse_traffic_note(analysis_results *r, const char *ids)
 {
     /* The resolution is coarse if it exceeds a fifth of the mean outage, and 20 ms. */
     const double gap_s = analysis_number(r,
@@ -25,9 +53,20 @@ const char *analysis_outage_resolution_note(analysis_results *r, const char *ids
         "  avg(value) FILTER (WHERE name = 'failure_outage_gap') AS gap_s,"
         "  avg(value) FILTER (WHERE name = 'failure_outage_mean' AND value > 0) AS mean_s"
         "  FROM metric JOIN run USING (run_id) WHERE run_id IN (%s)"
+        "  AND run_id NOT IN (SELECT run_id FROM (" UNRESOLVED_RUNS "))"
         "  AND name IN ('failure_outage_gap', 'failure_outage_mean') GROUP BY policy)"
-        " WHERE gap_s > max(coalesce(mean_s, 0), 0.1) / 5", ids);
+        " WHERE gap_s > max(coalesce(mean_s, 0), 0.1) / 5", ids, ids);
     return gap_s > 0 ? analysis_print("Outages are detected only through packet loss, so they may "
-                                      "be about %s longer than shown",
+                                      "be about %s longer than shown. For a finer resolution, let "
+                                      "the nodes send more packets per second",
                                       analysis_format_seconds(gap_s)) : NULL;
+}
+
+const char *analysis_outage_resolution_note(analysis_results *r, const char *ids)
+{
+    const char *sampled = sampling_note(r, ids), *sparse = sparse_traffic_note(r, ids);
+    if (sampled && sparse)
+        return analysis_print("%s. In the other runs, %c%s", sampled, g_ascii_tolower(*sparse),
+                              sparse + 1);
+    return sampled ? sampled : sparse;
 }

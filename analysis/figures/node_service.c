@@ -18,7 +18,9 @@ typedef enum mark {
     MARK_RELEASED = 8,          /* an agent has handed it over, but it may not know yet */
     MARK_GONE = 9,              /* it has left the simulation */
     MARK_SETTLED = 10,          /* a period in table unknown_service has ended */
-    MARK_CONTESTED = 11         /* such a period has begun */
+    MARK_CONTESTED = 11,        /* such a period has begun */
+    MARK_INTERRUPTED = 12,      /* a row of table outage begins, with or without a history */
+    MARK_RESUMED = 13           /* that row ends, even if it is censored */
 } mark;
 
 /* SQL: the marks as node, time, mark and agent. Arguments: the quoted names of the nodes, then
@@ -30,6 +32,8 @@ typedef enum mark {
     "  UNION ALL SELECT mn_id, began_ns, iif(kind = 'leave', 3, 2), node_id" \
     "   FROM failure JOIN mine USING (run_id)" \
     "  UNION ALL SELECT mn_id, ended_ns, 4, node_id FROM failure JOIN mine USING (run_id)" \
+    "  UNION ALL SELECT mn_id, began_ns, 12, NULL FROM outage WHERE " OF_MINE \
+    "  UNION ALL SELECT mn_id, ended_ns, 13, NULL FROM outage WHERE " OF_MINE \
     "  UNION ALL SELECT mn_id, t_ns, 9, NULL FROM event WHERE " OF_MINE " AND kind = 'mn-left'%s)" \
     " SELECT m.name, ns / 1e9, mark, (SELECT name FROM node WHERE run_id = ?1" \
     "  AND node_id = agent) FROM marks JOIN mine m USING (mn_id) WHERE ns IS NOT NULL" \
@@ -67,6 +71,7 @@ typedef struct followed_node {
     bool drains;                /* that agent has begun a shutdown, and has not returned */
     bool contested;             /* its packets may go to other agents, too */
     int outages;                /* those in progress, which rule out PERHAPS_SERVED */
+    int interruptions;          /* rows of table outage in progress, which rule out any stay */
 } followed_node;
 
 bool analysis_has_history(analysis_results *r, int64_t run_id)
@@ -110,6 +115,10 @@ const char *analysis_stays_unknown(analysis_results *r, int64_t run_id)
          "when two agents claim it"},
         {"key GLOB 'threat *'", "under an attack"},
         {"key = 'access.home-cell' AND value <> '-1'", "between visits home"},
+        /* A takeover under haha leaves no event, and may take the nodes of a working agent. */
+        {"key = 'system.kind' AND value = 'haha' AND NOT EXISTS (SELECT 1 FROM metric m"
+         " WHERE m.run_id = p.run_id AND name = 'nodes_taken_over' AND node_id IS NULL"
+         " AND m.value = 0)", "after a takeover"},
     };
     if (analysis_has_history(r, run_id))
         return NULL;
@@ -136,7 +145,7 @@ static void enter_state(followed_node *n, double t_s, service_state state)
     const analysis_stay stay = {n->since_s, t_s, n->agent, n->state == SERVED && !n->contested};
     const bool drawn = n->state == SERVED || (n->state == PERHAPS_SERVED && n->outages == 0 &&
                                               t_s - n->since_s > ROUND_TRIP_S);
-    if (drawn && n->agent && t_s > n->since_s)
+    if (drawn && n->interruptions == 0 && n->agent && t_s > n->since_s)
         g_array_append_val(n->stays, stay);
     n->state = state;
     n->since_s = t_s;
@@ -152,6 +161,7 @@ static void remember_mark(followed_node *n, mark what, bool own)
     if (own && (what == MARK_AGENT_DRAINS || what == MARK_AGENT_BACK))
         n->drains = what == MARK_AGENT_DRAINS;
     n->outages += (what == MARK_OUTAGE) - (what == MARK_RECOVERED);
+    n->interruptions += (what == MARK_INTERRUPTED) - (what == MARK_RESUMED);
 }
 
 /* With a history, a node that no MARK_UNBOUND has reached still has its binding. Events do not tell
@@ -170,6 +180,8 @@ static void apply_mark(followed_node *n, double t_s, mark what, const char *agen
     } else if (what == MARK_CONTESTED || what == MARK_SETTLED) {
         enter_state(n, t_s, n->state);
         n->contested = what == MARK_CONTESTED;
+    } else if (what == MARK_INTERRUPTED || what == MARK_RESUMED) {
+        enter_state(n, t_s, n->state);
     } else if (what == MARK_AGENT_DOWN && own) {
         enter_state(n, t_s, NOT_SERVED);
     } else if (what == MARK_AGENT_BACK && own) {

@@ -19,7 +19,8 @@ bool analysis_has_history(analysis_results *results, int64_t run_id);
 bool analysis_lacks_session_ends(analysis_results *results, int64_t run_id);
 
 /* For each of the named mobile nodes, a GArray of its analysis_stays by time. An agent serves no
- * node while it has crashed, hangs or is isolated. The arrays are freed with the result. */
+ * node while it has crashed, hangs or is isolated, and a measured outage interrupts a stay. The
+ * arrays are freed with the result. */
 GPtrArray *analysis_stays(analysis_results *results, int64_t run_id, const GPtrArray *nodes);
 
 /* Names as a list for SQL's IN (). Free with g_free. */
