@@ -86,6 +86,20 @@ static void put_json_setbacks(const analysis_node_story *story, GString *out)
     analysis_json_close(out, "]");
 }
 
+static void put_json_outages(const analysis_node_story *story, GString *out)
+{
+    analysis_json_begin(out, 2, "outages", '[');
+    ANALYSIS_EACH_IN(const analysis_node_outage, outage, story->outages) {
+        analysis_json_begin(out, 4, NULL, '{');
+        analysis_json_text(out, "direction", outage->direction);
+        analysis_json_number(out, "from_s", outage->from_s);
+        analysis_json_number(out, "to_s", outage->to_s);
+        analysis_json_bool(out, "censored", outage->censored);
+        analysis_json_close(out, "}");
+    }
+    analysis_json_close(out, "]");
+}
+
 void analysis_node_story_json(const analysis_node_story *story, GString *out)
 {
     analysis_json_open(out, NULL, '{');
@@ -113,6 +127,7 @@ void analysis_node_story_json(const analysis_node_story *story, GString *out)
     for (guint i = 0; i < story->services->len; i++)
         put_service(story, i, out);
     analysis_json_close(out, "]");
+    put_json_outages(story, out);
     put_json_setbacks(story, out);
     put_json_downloads(story, out);
     analysis_json_close(out, "}");
@@ -177,6 +192,7 @@ void analysis_agent_story_json(const analysis_agent_story *story, GString *out)
     if (story->failure && !story->is_sample) {
         analysis_json_number(out, "nodes_at_failure", (double)story->failure->nodes);
         analysis_json_number(out, "nodes_hit", (double)story->failure->hit);
+        analysis_json_number(out, "other_nodes_hit", (double)story->failure->foreign);
         analysis_json_number(out, "outage_mean_s", story->failure->outage_s);
         analysis_json_bool(out, "only_nodes_with_probes", story->failure->probe_note != NULL);
         analysis_json_number(out, "first_served_again_s", story->failure->first_s);

@@ -3,6 +3,8 @@
 
 #include "analysis/explain/explain_private.h"
 
+#include <math.h>
+
 analysis_node_story *analysis_node_story_new(const char *node, int64_t id)
 {
     analysis_node_story *story = g_new0(analysis_node_story, 1);
@@ -13,6 +15,7 @@ analysis_node_story *analysis_node_story_new(const char *node, int64_t id)
     story->pauses = g_array_new(FALSE, FALSE, sizeof(analysis_pause));
     story->contests = g_array_new(FALSE, FALSE, sizeof(analysis_contest));
     story->setbacks = g_array_new(FALSE, FALSE, sizeof(analysis_setback));
+    story->outages = g_array_new(FALSE, FALSE, sizeof(analysis_node_outage));
     return story;
 }
 
@@ -25,6 +28,7 @@ void analysis_node_story_free(analysis_node_story *story)
     g_array_unref(story->pauses);
     g_array_unref(story->contests);
     g_array_unref(story->setbacks);
+    g_array_unref(story->outages);
     g_clear_pointer(&story->downloads, g_ptr_array_unref);
     g_free(story);
 }
@@ -42,7 +46,11 @@ void analysis_read_sites(analysis_results *r, int64_t run_id, int64_t id, analys
     if (analysis_row(r, s)) {
         service->site = analysis_column(s, 0);
         service->node_site = analysis_column(s, 1);
-        service->least = sqlite3_column_double(s, 2);
+        /* Table ha_sample has an agent's true load, even if it reports another value or none. Only
+         * a decision shows that the policy has load reports. */
+        const analysis_period sampled = {service->from_s - 1, service->from_s};
+        service->least = service->decider && !analysis_has_false_load(r, run_id, NULL, sampled)
+            ? sqlite3_column_double(s, 2) : NAN;
     }
 }
 

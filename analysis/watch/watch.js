@@ -62,7 +62,10 @@ class Page {
         const agents = this.legend(['bar', '', 'load; the line marks the capacity'],
             ['thin', 'var(--lost)', `queue; up to the line it is ${plural(run.longestQueue, 'packet')} long`],
             ['dot', '', 'a node: the larger, the more traffic']);
-        const cells = this.legend(['dot', 'var(--lost)', 'a packet of it is dropped in this second'], ['dot hollow', '', 'no agent serves it']);
+        const fluid = ['', '', 'Fluid mode concentrates the losses of a second on few nodes: at an overloaded agent, unmarked ' +
+            'nodes may lose packets too.'];
+        const cells = this.legend(['dot', 'var(--lost)', 'a packet of it is dropped in this second'], ['dot hollow', '', 'it has no agent'],
+            ...(run.run.fluid[0] ? [fluid] : []));
         panel.element = element('section', {className: 'run'}, element('h2', {}, run.label), panel.now, panel.why, agents, panel.agents,
             cells, panel.cells, panel.details);
         this.get('runs').append(panel.element);
@@ -219,11 +222,13 @@ class Page {
                       losing: run.losing(t - (this.playing ? 200 * this.speed : 0), t)};
         panel.agentsDrawn = {run, ...drawAgents(this.data, run, panel.agents, t, view)};
         panel.cellsDrawn = {run, ...drawCells(this.data, run, panel.cells, t, view)};
-        const {groups, without} = panel.agentsDrawn, served = run.countServed(groups, t), home = run.countAtHome(t);
-        const unserved = groups.reduce((sum, nodes) => sum + nodes.length, without) - served;
+        const {groups, without} = panel.agentsDrawn, bound = run.countBound(groups, t), home = run.countAtHome(t);
+        const unbound = groups.reduce((sum, nodes) => sum + nodes.length, without) - bound;
+        const inOutage = `${run.countInOutage(t)} in a measured outage` + (run.only_probes ? ' (of those with probe traffic)' : '');
         const lost = run.lostSoFar[countUpTo(run.losses.t, t) - 1] ?? 0;
-        const unknown = run.countUnknown(t), doubt = unknown ? ` (${unknown} by an unknown agent)` : '';
-        panel.now.textContent = [plural(served, 'node') + ' served' + doubt, `${unserved} unserved`, ...(home ? [`${home} at home`] : []),
+        const unknown = run.countUnknown(t), doubt = unknown ? ` (${unknown} to an unknown one)` : '';
+        panel.now.textContent = [plural(bound, 'node') + ' bound to a working agent' + doubt, `${unbound} without one`,
+            ...(home ? [`${home} at home`] : []), ...(run.failures.began.length ? [inOutage] : []),
             plural(countUpTo(run.moves, t), 'reassignment') + ' so far', plural(lost, 'packet') + ' lost' + (run.warm_up ? ' (warm-up included)' : '')].join(', ');
         const {from} = run.trafficAt(t);        /* while it plays, a sentence stays for ten seconds of the run */
         if (!this.playing || panel.whyOf !== from)

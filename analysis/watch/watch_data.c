@@ -9,6 +9,7 @@
 #include "analysis/explain/explain.h"
 #include "analysis/base/json.h"
 #include "analysis/base/losses.h"
+#include "analysis/base/probes.h"
 #include "analysis/figures/plot_draw.h"
 #include "analysis/base/samples.h"
 
@@ -60,6 +61,9 @@ static const struct {
                " ('registered', 'switch-answered', 'mn-left') ORDER BY t_ns"},
     {"overloads", "SELECT node_id AS agent, began_ns / 1000000 AS began, ended_ns / 1000000 AS"
                   " ended, round(peak_load, 3) AS peak FROM overload WHERE run_id = ?1"},
+    {"outages", "SELECT mn_id AS node, direction, began_ns / 1000000 AS began,"
+                " ended_ns / 1000000 AS ended, censored FROM outage WHERE run_id = ?1"
+                " ORDER BY began_ns"},
     {"failures", "SELECT node_id AS agent, kind, began_ns / 1000000 AS began,"
                  " ended_ns / 1000000 AS ended FROM failure WHERE run_id = ?1 ORDER BY began_ns"},
 };
@@ -145,9 +149,12 @@ static void put_words(analysis_results *r, int64_t run_id, const char *sql,
 
 void analysis_watch_run(analysis_results *r, int64_t run_id, GString *out)
 {
+    g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
     g_string_append(out, "{\"run\":");
-    put_page_table(r, run_id, "SELECT policy, simulated_ns / 1000000 AS ended FROM run"
-                              " WHERE run_id = ?1", out);
+    put_page_table(r, run_id, "SELECT policy, simulated_ns / 1000000 AS ended, EXISTS (SELECT 1"
+                              " FROM run_param WHERE run_id = ?1 AND key GLOB 'traffic*.step'"
+                              " AND quantity(value) > 0) AS fluid FROM run WHERE run_id = ?1", out);
+    g_string_append_printf(out, ",\"only_probes\":%d", analysis_probe_note(r, id) != NULL);
     g_string_append_printf(out, ",\"warm_up\":%.0f,\"rates\":%d,\"agents\":[",
                            1000 * analysis_warm_up_s(r, run_id), analysis_has_rates(r, run_id));
     g_autoptr(GPtrArray) agents = analysis_agents_sampled(r, run_id);

@@ -208,8 +208,8 @@ class Run {
         return t < (agent.joins ?? 0) ? 'not joined' : null;
     }
 
-    /* An agent that hangs or is isolated keeps its nodes, but does not serve them. */
-    countServed(groups, t) {
+    /* Nodes bound to a working agent. An agent that hangs or is isolated keeps its nodes, but forwards nothing. */
+    countBound(groups, t) {
         return groups.reduce((sum, nodes, i) => sum + (this.absenceAt(this.agents[i], t) === 'failed' ? 0 : nodes.length), 0);
     }
 
@@ -217,6 +217,12 @@ class Run {
     countUnknown(t) {
         const u = this.unknown;
         return u.began.filter((began, i) => began <= t && t < u.ended[i] && this.stays.at(this.nodeOf.get(u.node[i]), t) >= 0).length;
+    }
+
+    /* Nodes that are in a measured outage in either direction, with or without a binding. */
+    countInOutage(t) {
+        const o = this.outages;
+        return new Set(o.node.filter((_, i) => o.began[i] <= t && t < o.ended[i])).size;
     }
 
     countAtHome(t) {

@@ -113,7 +113,7 @@ function reason(run, node, k) {
     if (first)
         return 'it registered here first';
     const was = run.agents[s.agent[before]];
-    return was === agent ? 'the same agent served it again' : withoutDecision(run, node, was, before, k);
+    return was === agent ? 'it was bound to the same agent again' : withoutDecision(run, node, was, before, k);
 }
 
 function lossesOf(run, node) {
@@ -144,6 +144,15 @@ function download(data, run, i) {
             atTime(data, d.began[i])];
 }
 
+/* The longest outages that the run measured at the node, by time: "from 160.9 s to 247.6 s: down". */
+function outages(data, run, node) {
+    const o = run.outages, most = 6, all = [...o.node.keys()].filter(i => o.node[i] === run.nodes.id[node]);
+    const longest = all.sort((a, b) => (o.ended[b] - o.began[b]) - (o.ended[a] - o.began[a])).slice(0, most);
+    const items = longest.sort((a, b) => a - b).map(i =>
+        ['from ', atTime(data, o.began[i]), ' to ', atTime(data, o.ended[i]), `: ${o.direction[i]}${o.censored[i] ? ', unfinished' : ''}`]);
+    return all.length > most ? [...items, `and ${plural(all.length - most, 'shorter outage')}`] : items;
+}
+
 function nodeStory(data, run, name) {
     const node = run.nodes.name.indexOf(name), s = run.stays;
     if (node < 0)
@@ -160,6 +169,7 @@ function nodeStory(data, run, name) {
     const slow = slowestDownloads(run, run.nodes.id[node]);
     const lost = lossesOf(run, node), all = lost.reduce((sum, l) => sum + l.packets, 0);
     return [element('h3', {}, 'Its agents'), list(stays.length ? stays : ['it never registered']),
+            ...listUnder('Its measured outages', outages(data, run, node)),
             element('h3', {}, 'Lost packets: ' + all.toLocaleString('en')),
             list(lost.slice(0, 6).map(l => [
                 `${l.packets.toLocaleString('en')} at ${l.place}: ${run.causes[l.cause]}, first at `, atTime(data, l.t)])),

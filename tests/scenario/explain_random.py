@@ -121,7 +121,11 @@ def check_evidence(run: Run, mn: int, loss: Json) -> None:
     event = "select 1 from event where mn_id = ?1 and t_ns < ?2 + 1e9 and kind = "
     failed = "select 1 from failure where ?1 and began_ns < ?2 + 1e9"
     evidence = {
-        "failure": failed, "discovery-at-failed-agent": failed,
+        "failure": failed,
+        "discovery-at-failed-agent":
+            "select 1 from signal_loss l, node a where mn_id = ?1 and message = 'dhaad-request'"
+            " and t_ns between ?2 - 40e9 and ?2 and a.kind = 'home-agent' and a.node_id not in"
+            " (select node_id from failure where t_ns between began_ns and ended_ns - 1)",
         "sent-to-failed-agent": "select 1 from failure where ?1 and began_ns < ?2 + 64e9",
         "refused": event + "'refused'",
         "registration-expired": event + "'mn-expired' and t_ns >= ?2 - 40e9",
@@ -167,6 +171,25 @@ def check_services(run: Run, node: Json) -> None:
                         mn, run.ids[attempt["agent"]], attempt["ended_s"] * 1e9)
 
 
+def check_outages(run: Run, node: Json) -> None:
+    recorded = run.db.execute(
+        "select direction, began_ns / 1e9, ended_ns / 1e9 from outage where mn_id = ?"
+        " order by began_ns, direction", (run.ids[node["node"]],)).fetchall()
+    run.require("each outage is listed", len(recorded) == len(node["outages"]), node)
+    for (direction, from_s, to_s), shown in zip(recorded, node["outages"]):
+        error_s = abs(shown["from_s"] - from_s) + abs(shown["to_s"] - to_s)
+        run.require("an outage is as recorded", shown["direction"] == direction and error_s < 1e-3,
+                    shown)
+
+
+def check_rows(run: Run, text: str) -> None:
+    """The rows of a node's table of agents follow each other without overlap."""
+    for table in re.findall(r"^  bound to .*\n((?:  .*\n)+)", text, re.MULTILINE):
+        rows = re.findall(r"^  \S+ +([\d.]+) s +(?:([\d.]+) s|the end)", table, re.MULTILINE)
+        for (_, to_s), (from_s, _) in zip(rows, rows[1:]):
+            run.require("rows do not overlap", float(to_s or "inf") <= float(from_s), table)
+
+
 def check_advice(run: Run, text: str) -> None:
     for key, value, section in re.findall(r"`([a-z-]+) = ([a-z]+)` in \[([a-z-]+)\]", text):
         run.require("advice changes its key", run.settings[f"{section}.{key}"] != value, key)
@@ -196,11 +219,13 @@ def check(program: str, seed: int) -> None:
     for node in json.loads(run.explain(*nodes, "--json"))["nodes"]:
         check_reasons(run, node)
         check_services(run, node)
+        check_outages(run, node)
         reasons.update(node["reasons"])
     overview = json.loads(run.explain("--json"))["reasons"]
     run.require("the overview is the sum of the nodes", overview == reasons, (overview, reasons))
-    check_advice(run, " ".join(run.explain(*nodes, "--agent=ha0", "--agent=ha1",
-                                           "--at=80 s").split()))
+    text = run.explain(*nodes, "--agent=ha0", "--agent=ha1", "--at=80 s")
+    check_rows(run, text)
+    check_advice(run, " ".join(text.split()))
     run.db.close()
 
 

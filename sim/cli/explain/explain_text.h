@@ -22,3 +22,5 @@ bool sim_explain_moment(analysis_results *results, int64_t run_id, const char *a
                         bool json, GString *out, GError **error);
 /* Format a time for --at: "09:15:00" or "'120 s'". The text is kept until the program ends. */
 const char *sim_explain_at(double clock_s, double s);
+/* Append a blank line and the text, broken into lines. Does nothing if the text is NULL. */
+void sim_explain_paragraph(const char *text, GString *out);
