@@ -85,8 +85,10 @@ static bool omission_applies(const omission *o, const analysis_metric_row *row)
 static double tolerated_share(const analysis_metric_row *row)
 {
     const char *name = row->of_all ? row->of_all->name : row->name;
+    /* The median delay omits the queued packets, whereas a Kaplan-Meier estimate counts its
+     * censored cases. */
     if (g_str_has_suffix(name, "_p50") || g_str_has_suffix(name, "_median"))
-        return 0.5;
+        return g_str_has_prefix(name, "delay_") ? 0.05 : 0.5;
     /* Download times have a heavy tail, so a few stalled downloads make up most of the mean. */
     if (strstr(name, "download_time_"))
         return 0.01;

@@ -36,7 +36,9 @@ bool analysis_key_matches(const char *pattern, const char *key)
 bool analysis_is_swept(const char *swept, const char *swept_value, const char *key,
                        const char *value)
 {
-    return analysis_key_matches(swept, key) ||
+    const bool lists_agents = strcmp(swept, "home-agents.count") == 0 &&
+                              strcmp(key, "home-agents.names") == 0;
+    return analysis_key_matches(swept, key) || lists_agents ||
            (strchr(key, ' ') && strcmp(analysis_key_name(swept), analysis_key_name(key)) == 0 &&
             g_strcmp0(swept_value, value) == 0);
 }

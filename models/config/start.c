@@ -108,11 +108,15 @@ static bool start_is_rush(const model_settings *s)
     return warm_up_ns < fmin(length_ns, fmax(ramp_ns, ramp_ns * ramp_ns / window_ns / 2));
 }
 
+#define RUSH "the start may bias the results: the first sessions start faster than agents can " \
+             "report their load, which can unbalance the agents beyond the warm-up, as after " \
+             "an outage. Unless that is intended, "
+
 const char *model_start_note(const model_settings *s)
 {
     if (s->mobile_nodes->steady_start || !start_is_rush(s))
         return NULL;
-    return "the start may bias the results: the first sessions start faster than agents can "
-           "report their load, which can unbalance the agents beyond the warm-up, as after "
-           "an outage. Unless that is intended, set mobile-nodes.steady-start = on";
+    g_autofree char *obstacle = model_obstacle(s, MODEL_STEADY_START, NULL);
+    return obstacle ? RUSH "lengthen mobile-nodes.start-window, and scenario.warm-up with it"
+                    : RUSH "set mobile-nodes.steady-start = on";
 }
