@@ -45,8 +45,22 @@ static const char *sampling_note(analysis_results *r, const char *ids)
                           "probe = on and step = 0 s", analysis_format_seconds(step_s));
 }
 
+/* Do these runs have outages that were measured on sources with pauses, rather than on probes? */
+static bool has_outages_of_pausing_nodes(analysis_results *r, const char *ids)
+{
+    return analysis_has_table(r, "outage") && analysis_any(r,
+        "SELECT 1 FROM run_param m WHERE run_id IN (%s) AND key GLOB 'traffic*.model'"
+        " AND value IN ('calls', 'pareto') AND run_id IN (SELECT run_id FROM outage)"
+        " AND NOT EXISTS (SELECT 1 FROM run_param p WHERE p.run_id = m.run_id"
+        "  AND p.key GLOB 'traffic*.probe' AND p.value = 'on')", ids);
+}
+
 static const char *sparse_traffic_note(analysis_results *r, const char *ids)
 {
+    if (has_outages_of_pausing_nodes(r, ids))
+        return "Outages are detected only through packet loss, so those of nodes that pause "
+               "between calls or bursts may be far longer than shown. To measure them, add a "
+               "[traffic NAME] section with model = cbr and probe = on";
     /* The resolution is coarse if it exceeds a fifth of the mean outage, and 20 ms. */
     const double gap_s = analysis_number(r,
         "SELECT max(gap_s) FROM (SELECT"

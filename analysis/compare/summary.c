@@ -68,14 +68,15 @@ static const row move_rows[] = {
     {"ping_pongs", true}, {"outage_mean", true},
     {"outage_max", true}, {"information_age_mean", false}, {"simultaneous_movers", false},
     {"signalling_bytes_per_mn_hour", true}, {"icmp_error_bytes_per_mn_hour", false},
-    {"far_traffic", false}, {"backhaul_rate", false}, {"failed_registrations", false},
-    {"refused_nodes", false}, {"never_served_nodes", false},
+    {"far_traffic", false}, {"backhaul_rate", false}, {"backhaul_load", false},
+    {"failed_registrations", false}, {"refused_nodes", false}, {"never_served_nodes", false},
     {"registration_timeouts", false}, {"double_binding_seconds", false},
     {"mn_unfilled_lists", false}, {"registered_at_end", true},
 };
 
 /* What a sample of the sessions has of move_rows. */
-static const row site_rows[] = {{"far_traffic", true}, {"backhaul_rate", true}};
+static const row site_rows[] = {
+    {"far_traffic", true}, {"backhaul_rate", true}, {"backhaul_load", false}};
 
 /* For runs in which agents failed. */
 static const row failure_rows[] = {
@@ -248,12 +249,15 @@ static void put_summary_rows(table *t, const row *rows, size_t n)
 {
     for (size_t k = 0; k < n; k++) {
         const analysis_metric_row *m = analysis_metric_row_find(rows[k].metric);
-        if (!put_metric_row(t, m, rows[k].always) || !m->per_class || m->better == 0)
+        /* Only the backhauls with a `rate` have a load, so even a single one needs its name. */
+        const bool names_links = strcmp(rows[k].metric, "backhaul_load") == 0;
+        if (!put_metric_row(t, m, rows[k].always) || !m->per_class ||
+            (m->better == 0 && !names_links))
             continue;
         g_autoptr(GPtrArray) classes = analysis_texts(t->results,
             "SELECT name FROM metric WHERE run_id IN (%s) AND name GLOB '%s@*'"
             " AND value IS NOT NULL GROUP BY name ORDER BY avg(value) DESC", t->ids, m->name);
-        for (guint i = 0; classes->len > 1 && i < classes->len; i++)
+        for (guint i = 0; (classes->len > 1 || names_links) && i < classes->len; i++)
             put_metric_row(t, analysis_metric_row_find(g_ptr_array_index(classes, i)), true);
     }
 }

@@ -77,7 +77,8 @@ static const sim_key defence_keys[] = {
       RATE_UNIT, 1e6 * RATE_UNIT),
     D(send, "send", BOOL, "off",
       "Secure Neighbor Discovery (SEND, RFC 3971): agents sign their messages and ignore "
-      "advertisements without a certificate; only overhead and processing time are modelled"),
+      "advertisements without a certificate, such as those of a rogue agent. Signatures cost "
+      "bytes and processing time, but are not really computed"),
     D(send_key, "send-key", INT, "2048", "RSA key length in bits for Secure Neighbor Discovery "
       "(send = on); a longer key makes the signed messages larger", 1024, 4096),
     D(sign_ns, "send-sign-time", TIME, "1 ms",
