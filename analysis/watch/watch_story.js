@@ -237,7 +237,7 @@ function drawWhy(run, line, t, groups) {
     const node = () => chooser('node', run.nodes.name[heaviest]), many = plural(nodes.length, 'node');
     line.replaceChildren(...(share === 0 ? ['\u00a0'] : [chooser('agent', run.agents[most].name), ' is the most loaded: ',
         ...(nodes.length === 1 ? ['all traffic is from its only node, ', node()]
-            : share < 10 ? [`none of its ${many} accounts for more than ${share} % of their traffic`]
+            : share < 10 ? [`none of its ${many} accounts for more than ${Math.ceil(rates[heaviest] / all * 100)} % of their traffic`]
                 : [`one of its ${many}, `, node(), `, accounts for ${share} % of their traffic`])]));
 }
 
