@@ -219,8 +219,10 @@ void analysis_plot_log(analysis_plot *p, char axis, double low, double high)
         g_array_unref(tics);
         tics = three_label_tics(&range);
     }
+    char from[G_ASCII_DTOSTR_BUF_SIZE], to[G_ASCII_DTOSTR_BUF_SIZE];
     analysis_plot_add(p, "set logscale %c; set %crange [%s:%s]", axis, axis,
-                      number_text("%.6g", low), number_text("%.6g", high));
+                      g_ascii_formatd(from, sizeof from, "%.6g", low),
+                      g_ascii_formatd(to, sizeof to, "%.6g", high));
     g_string_append_printf(p->script, "set %ctics (", axis);
     for (guint i = 0; i < tics->len; i++) {
         const log_tic *tic = &g_array_index(tics, log_tic, i);
