@@ -18,7 +18,8 @@ const char *analysis_probe_note(analysis_results *r, const char *ids)
 }
 
 /* SQL: the runs among %s whose outages are measured on fluid traffic, with the longest step of that
- * traffic in seconds. If a run has probes, only they are measured. */
+ * traffic in seconds. If a run has probe traffic, its outages are measured on that traffic
+ * alone. */
 #define SAMPLED_RUNS \
     "SELECT run_id, max(quantity(value)) AS step_s FROM run_param s WHERE run_id IN (%s)" \
     " AND key GLOB 'traffic*.step' AND quantity(value) > 0 AND coalesce((SELECT" \

@@ -66,7 +66,7 @@ analysis_reason analysis_reason_of_link(const char *kind);
 /* Load a node's lost messages, changes of cell and expiries, which the functions below need. */
 void analysis_read_node_evidence(analysis_evidence *e, int64_t mn_id);
 /* The last message of this kind whose loss may still have effects in this second; or NULL. A lost
- * message of registration explains nothing once a later registration has succeeded. */
+ * Binding Update or Acknowledgement is ignored once the node has registered successfully. */
 const analysis_lost_message *analysis_last_lost(const analysis_evidence *e, bool resolves,
                                                 double second);
 bool analysis_was_refused(const analysis_evidence *e, const analysis_node_story *story,

@@ -46,8 +46,9 @@ void analysis_read_sites(analysis_results *r, int64_t run_id, int64_t id, analys
     if (analysis_row(r, s)) {
         service->site = analysis_column(s, 0);
         service->node_site = analysis_column(s, 1);
-        /* Table ha_sample has an agent's true load, even if it reports another value or none. Only
-         * a decision shows that the policy has load reports. */
+        /* Table ha_sample has an agent's true load, even if it reports another value or none. So
+         * it stands for a load report only if a recorded decision shows that the policy uses such
+         * reports, and no agent falsified its own. */
         const analysis_period sampled = {service->from_s - 1, service->from_s};
         service->least = service->decider && !analysis_has_false_load(r, run_id, NULL, sampled)
             ? sqlite3_column_double(s, 2) : NAN;

@@ -68,8 +68,8 @@ static void label_absence(analysis_plot *p, const series *s, const analysis_agen
                                              lane_pixel(p, s, s->to_s));
 }
 
-/* Draw a bar through the lane while the agent is out of service. A bar has no label if its reason
- * is that of the bar before it. Returns the number of bars. */
+/* Draw a bar through the lane while the agent is out of service. Of consecutive bars with the same
+ * reason, such as "failed", only the first is labelled. Returns the number of bars. */
 static int mark_absences(analysis_plot *p, const series *s, const analysis_agent_samples *agent)
 {
     int n = 0;

@@ -237,7 +237,8 @@ static bool is_own_setting(const setting *s, guint n_policies)
            s->policies->len < n_policies;
 }
 
-/* Without a system, its keys are left over from the scenario, and have no effect. */
+/* Is this a key of [system] although the policy ran without redundancy? The scenario may still set
+ * such keys, but they have no effect. */
 static bool is_of_absent_system(const analysis_page *page, const setting *s, const char *policy)
 {
     if (!g_str_has_prefix(s->key, "system."))
@@ -297,7 +298,8 @@ static const char *kind_of_section(const char *key)
     return g_intern_string(kind);
 }
 
-/* The number of named sections of a kind that have settings. */
+/* Counts the distinct sections of one kind in `settings`, such as [site paris] and [site lyon] for
+ * the kind "site". */
 static guint count_sections(const GPtrArray *settings, const char *kind)
 {
     g_autoptr(GHashTable) sections = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);

@@ -58,8 +58,9 @@ static bool may_be_bound_elsewhere(model_measure *m, uint32_t node)
     return holder != NO_AGENT && (holder != m->nodes[node].agent || m->nodes[node].holders > 1);
 }
 
-/* Packets for the node follow the router, even to an agent that hangs. If the router does not
- * decide, the node's own packets do, which go to the agent that it is registered with. */
+/* The serving agent is the one to which the ingress router sends the node's downlink packets, even
+ * if it hangs. If the router's neighbour cache names no agent with a binding, it is the agent that
+ * the node is registered with, or else any working agent that has a binding. */
 model_serving model_measure_service(model_measure *m, uint32_t node)
 {
     const model_serving registered = service_by(m, m->nodes[node].agent, node);
