@@ -100,7 +100,7 @@ static void busiest_second(void *self, int64_t second)
     }
 }
 
-/* If the measured part of the run is shorter than a period, it is the only period. */
+/* If the measured part of the run is shorter than LOAD_WINDOW_S, it counts as one period. */
 static double busiest_period_load(const busiest *b, const busy_window *w, int64_t capacity_bps)
 {
     return model_metric_ratio(8 * (double)w->largest_sum,

@@ -10,7 +10,7 @@
 #include "models/measure/serving.h"
 
 enum { LOAD_INTERVAL_S = 10 };
-/* By this time after an agent has claimed an address, the router and the switch have heard it. */
+/* The router and the switch learn within this time that an agent has claimed an address. */
 #define ANNOUNCEMENT_NS (SIM_SECOND_NS / 2)
 
 /* Packets of one kind, lost in the same second, at the same place and for the same cause. */
@@ -76,7 +76,8 @@ static void set_agent(history *h, uint32_t node, uint16_t agent)
     h->since_ns[node] = now;
 }
 
-/* A shorter period than ANNOUNCEMENT_NS is an orderly change of master, and is not recorded. */
+/* Starts or ends a period in which the node's agent is unknown. A period shorter than
+ * ANNOUNCEMENT_NS is an orderly change of master, and is not recorded. */
 static void set_unknown(history *h, uint32_t node, bool is_unknown)
 {
     const int64_t now = sim_now(h->places->net->engine), began_ns = h->unknown_ns[node];
@@ -116,7 +117,8 @@ static void follow_registration(history *h, uint32_t node, const mip6_trace *tra
     }
 }
 
-/* An agent announces a new binding, which draws the node's packets to it unless it is cut off. */
+/* An agent announces a new binding on the home link. That attracts the node's packets, unless the
+ * agent is unreachable. */
 static void follow_new_binding(history *h, const model_traced *t)
 {
     if (model_ha_host_is_reached(&h->places->agents[t->agent]))
@@ -148,8 +150,9 @@ static void history_traced(void *self, const model_traced *t)
         update_agent_of(h, t->node);
 }
 
-/* No event reports that the router or the switch has turned to another agent, so this runs every
- * second. It spares new services, whose announcement may not have reached the router yet. */
+/* No event reports that the router or the switch now forwards to another agent, so this function
+ * runs every second. It skips services that have just begun, because their announcement may not
+ * have reached the router yet. */
 static void review_services(history *h)
 {
     const int64_t now = sim_now(h->places->net->engine);

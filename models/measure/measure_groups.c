@@ -24,8 +24,9 @@ bool model_measure_master_counts(const model_places *places, uint32_t agent, uin
            !binding.tentative;
 }
 
-/* A node that has not left counts once, in the group that serves it. A master that does not get the
- * group's packets serves none of its nodes. */
+/* Counts the agent's bindings in this group whose nodes it does not serve, because they have left
+ * or another group serves them. If the agent is a master that does not get the group's packets,
+ * that applies to all of its bindings. */
 static uint32_t stale_in_group(model_measure *m, uint32_t agent, uint32_t group)
 {
     const model_places *places = m->setup.places;

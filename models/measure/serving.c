@@ -32,7 +32,7 @@ static uint16_t routed_owner(const model_places *places, uint32_t node)
     return NO_AGENT;
 }
 
-/* What this owner offers the node: no_service unless it has a valid binding. */
+/* Returns the service that this owner gives the node, or no_service without a valid binding. */
 static model_serving service_by(model_measure *m, uint32_t owner, uint32_t node)
 {
     const model_places *places = m->setup.places;
@@ -84,7 +84,9 @@ bool model_measure_is_served(model_measure *m, uint32_t node)
     return service_works(m, model_measure_service(m, node));
 }
 
-/* The switch learns a group's address from every frame, so it alternates between the masters. */
+/* If the group has several reachable masters, returns one that has the node's binding; otherwise
+ * NO_AGENT. The switch learns the group's address from every frame, so it alternates between
+ * them. */
 static uint16_t contending_master(const model_places *places, uint32_t group, uint32_t node)
 {
     uint32_t masters = 0;
@@ -149,7 +151,8 @@ bool model_measure_drains(const model_measure *m, uint32_t agent, uint32_t node)
 
 /* ---- Counts of nodes ------------------------------------------------------------- */
 
-/* model_measure.stale counts a node at its holder. Moves it to the agent that serves it. */
+/* model_measure.stale assumes that the holder of a node's binding serves the node. This function
+ * corrects the counts in `misplaced` if another agent serves it, or none does. */
 static void recount_node(model_measure *m, uint32_t node)
 {
     const uint16_t holder = model_measure_holder(m, node);
@@ -161,8 +164,8 @@ static void recount_node(model_measure *m, uint32_t node)
         m->misplaced[agent]--;
 }
 
-/* An agent that is cut off takes the others for dead, and may have the only binding of a node that
- * it has taken over in vain. */
+/* An unreachable agent assumes that its peers have failed, and takes over their nodes. It may then
+ * have the only binding of a node whose packets it never receives. */
 static void recount_cut_off(model_measure *m, const mip6_ha *ha)
 {
     mip6_binding_info binding;

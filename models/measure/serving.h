@@ -8,14 +8,14 @@
 #include "models/measure/measure_internal.h"
 
 typedef struct model_serving {
-    uint16_t agent;             /* NO_AGENT: none serves the node */
-    uint16_t owner;             /* of the binding: `agent` or, with active-standby, its group */
+    uint16_t agent;             /* NO_AGENT if no agent serves the node */
+    uint16_t owner;             /* the binding's owner: `agent`, or its active-standby group */
 } model_serving;
 
-/* The agent that gets the node's packets and has a valid binding for it. An agent that hangs or is
- * isolated keeps its nodes until another one draws their packets, but gains none. */
+/* Returns the agent that gets the node's packets and has a valid binding for it. A hung or isolated
+ * agent keeps its nodes until another agent attracts their packets, but gains no new nodes. */
 model_serving model_measure_service(model_measure *m, uint32_t node);
-/* Does an agent serve the node that is neither hung nor isolated? */
+/* Is the node served by an agent that is neither hung nor isolated? */
 bool model_measure_is_served(model_measure *m, uint32_t node);
 /* If several agents share the node's packets, so that none can be named as the one that serves it,
  * returns one of them; otherwise NO_AGENT. That happens while a VRRP group has several masters on
