@@ -1,6 +1,6 @@
-/* Advice on the reasons for losses, for `explain` and `plan`. A value is advised only if the run
- * has another one, and has recorded the cause that this value removes. Any other text merely names
- * the keys that are involved.
+/* Advice on the reasons for losses, for `explain` and `plan`. A value of a key is recommended only
+ * if the run used a different value, and has recorded a cause of loss that the recommended value
+ * removes. Any other text merely names the keys that are involved.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "analysis/explain/explain_private.h"

@@ -5,7 +5,8 @@
 
 #include "analysis/base/decisions.h"
 
-/* Find the event of this service. The node learns of a registration later than the agent. */
+/* Find the event with which this service began. The event comes after the start of the service,
+ * because the node learns of a registration later than the agent does. */
 static void read_event(analysis_results *r, int64_t run_id, int64_t id, analysis_service *service)
 {
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, id, service->agent,
@@ -20,8 +21,8 @@ static void read_event(analysis_results *r, int64_t run_id, int64_t id, analysis
     }
 }
 
-/* The run reviews services once a second, so it may notice a new master that much later. The sign
- * before from_node_id makes SQLite search by mn_id, which few events lack. */
+/* The run reviews services once a second, so it may notice a new master up to a second late. The
+ * unary + before from_node_id makes SQLite search by mn_id instead, which is NULL in few events. */
 static bool is_takeover(analysis_results *r, int64_t run_id, const analysis_service *service)
 {
     static const double NOTICED_WITHIN_S = 2;
@@ -33,8 +34,8 @@ static bool is_takeover(analysis_results *r, int64_t run_id, const analysis_serv
 }
 
 /* Returns the kind of event that made a node leave an agent, or NULL if there is none. A failure of
- * the agent that lasted until then comes first; then an expired binding, a registration timeout or
- * a rejection. */
+ * the agent that lasted until the service ended takes precedence over an expired binding, a
+ * registration timeout or a rejection. */
 static const char *read_trouble(analysis_results *r, int64_t run_id, int64_t id,
                           const analysis_service *before, double until_s)
 {

@@ -56,7 +56,7 @@ static void read_loads(analysis_evidence *e, const analysis_runs *run)
     }
 }
 
-/* False if the run has not recorded them. */
+/* Returns false if the run has not recorded periods of overload. */
 static bool read_overloads(analysis_evidence *e)
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(e->r, e->run_id,
@@ -249,7 +249,8 @@ analysis_reason analysis_reason_of_link(const char *kind)
         ? ANALYSIS_REASON_CORRESPONDENT : ANALYSIS_REASON_HOME_LINK;
 }
 
-/* Why packets were lost that needed this message. kind: of the place where the message was lost. */
+/* Returns the reason for packets that were lost because a signalling message was lost. `kind` is
+ * the kind of place at which the message was lost. */
 static analysis_reason reason_of_message(const char *cause, const char *kind, bool resolves)
 {
     if (strcmp(cause, "queue-full") == 0)

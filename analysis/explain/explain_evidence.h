@@ -6,10 +6,11 @@
 
 #include "analysis/explain/explain_private.h"
 
-/* For how long there may be effects of a lost message of registration, a refusal, and a lost
- * message of neighbour discovery. REGISTERING_S exceeds the longest time after which a Binding
- * Update is repeated, 32 s (MAX_BINDACK_TIMEOUT). INTERVAL_S: between rows of table node_load.
- * AFTER_S: neighbours on the home link learn of a change so much later. */
+/* All values are seconds. A lost registration message can explain losses for REGISTERING_S, a
+ * rejection for REFUSED_S, and a lost neighbour discovery message for RESOLVING_S. REGISTERING_S
+ * exceeds the longest retransmission timeout of a Binding Update, 32 s (MAX_BINDACK_TIMEOUT).
+ * INTERVAL_S is the time between rows of table node_load. Neighbours on the home link learn of a
+ * change within AFTER_S. */
 enum { REGISTERING_S = 40, REFUSED_S = 120, RESOLVING_S = 5, INTERVAL_S = 10, AFTER_S = 2 };
 
 /* A lost signalling message. */
@@ -17,7 +18,7 @@ typedef struct analysis_lost_message {
     double second;
     double registered_s;        /* when the node next completed a registration; or INFINITY */
     bool resolves;              /* true: neighbour discovery */
-    analysis_reason reason;     /* why packets were lost that needed this message */
+    analysis_reason reason;     /* the reason for packet losses that this loss caused */
 } analysis_lost_message;
 
 typedef struct analysis_evidence {
@@ -60,7 +61,7 @@ double analysis_signalling_share(const analysis_evidence *e, int64_t agent, int6
 bool analysis_is_attacked(const analysis_evidence *e, bool by_flood, double second);
 /* Was the agent out of service at any time of this period? */
 bool analysis_was_out(const analysis_evidence *e, int64_t agent, analysis_period period);
-/* The reason for a loss on a full link. kind: of the place, such as `access-router`. */
+/* Returns the reason for a loss on a full link at this kind of place, such as `access-router`. */
 analysis_reason analysis_reason_of_link(const char *kind);
 
 /* Load a node's lost messages, changes of cell and expiries, which the functions below need. */

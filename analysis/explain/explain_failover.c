@@ -7,7 +7,8 @@
 
 /* In a planned handback, both agents are master until an advertisement crosses the link. */
 static const double HANDBACK_S = 0.1;
-/* A binding that is missing only later than this after a takeover may have expired instead. */
+/* If a binding is first missed more than this time after a takeover, it may have expired rather
+ * than never have been synchronised. */
 static const double FIRST_LOSS_S = 5;
 
 GArray *analysis_read_split_brains(analysis_results *r, int64_t run_id)

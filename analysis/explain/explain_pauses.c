@@ -1,5 +1,5 @@
 /* Finds the periods in which a node was at home, or kept an agent that forwarded nothing. Table
- * node_service shows the former as gaps, and does not show the latter.
+ * node_service shows time at home as gaps, and does not show that an agent forwarded nothing.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "analysis/explain/explain_private.h"

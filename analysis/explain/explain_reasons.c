@@ -1,7 +1,7 @@
 /* See explain_reasons.h. The rules go from the strongest evidence to the weakest: the cause of the
- * drop, a recorded outage, the outcome of a registration, and events near the loss. Each rule needs
- * a record of its own, so that only ANALYSIS_REASON_OTHER is reached by default.
- * SPDX-License-Identifier: GPL-3.0-or-later */
+ * drop, a recorded outage, the outcome of a registration, and events near the loss. Each rule
+ * applies only if the run has recorded evidence for it, so the only default is
+ * ANALYSIS_REASON_OTHER. SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "analysis/explain/explain_reasons.h"
 
@@ -71,8 +71,8 @@ static bool is_failure_gap(const analysis_evidence *e, const analysis_node_story
     return gap->trouble && g_str_has_prefix(gap->trouble, "agent-") && !is_drained;
 }
 
-/* A switch lasts from the order to the new service. Any other change of agent explains only the
- * losses next to it. */
+/* Is the node changing its agent in this second? A reassignment explains losses during the whole
+ * gap. Any other change of agent explains only the losses within AFTER_S of the new service. */
 static bool is_switching(const analysis_evidence *e, const analysis_node_story *story,
                          const service_gap *gap, double second)
 {
@@ -154,8 +154,9 @@ static bool is_served_soon(const analysis_node_story *story, double second)
     return false;
 }
 
-/* Could an overload have delayed the node's registration? Until the Binding Update has passed the
- * agent's queue, packets go to the old cell; until the acknowledgement has, the node drops them. */
+/* Could an overload have delayed the node's registration? Packets go to the old cell until the
+ * Binding Update has passed the agent's queue, and the node drops them until the acknowledgement
+ * has passed it. */
 static bool is_backlogged(const analysis_evidence *e, const analysis_node_story *story,
                           const analysis_loss_row *row)
 {
@@ -216,8 +217,9 @@ static bool is_typical_of_handover(const analysis_loss_row *row)
     return strcmp(row->cause, "detached") == 0 || strcmp(row->cause, "no-link") == 0;
 }
 
-/* The reason if the run has recorded what kept the node from a new binding, which says more than
- * the failure that ended its old one; or ANALYSIS_REASON_OTHER. */
+/* Returns the reason if the run has recorded what kept the node from getting a new binding, or else
+ * ANALYSIS_REASON_OTHER. Such an obstacle explains more than the failure that ended the old
+ * binding. */
 static analysis_reason reason_of_obstacle(const analysis_evidence *e,
                                           const analysis_node_story *story,
                                           const analysis_loss_row *row)

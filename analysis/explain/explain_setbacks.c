@@ -31,8 +31,9 @@ static bool has_led_to_service(const analysis_node_story *story, const analysis_
     return false;
 }
 
-/* Keep an attempt that has ended, if anything went wrong in it. An agent that rejects a node has
- * replied, and so has a draining agent unless the node timed out, so neither counts as failed. */
+/* Record a finished attempt as a setback if anything went wrong in it. An agent that rejects a node
+ * has replied, so it is not marked as failed. An attempt at a draining agent is a setback only if
+ * it was rejected or timed out. */
 static void end_attempt(analysis_results *r, int64_t run_id, analysis_setback *attempt,
                         analysis_node_story *story)
 {
