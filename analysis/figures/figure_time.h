@@ -18,7 +18,7 @@ typedef struct series {
 typedef struct time_panel {
     int64_t run_id;
     GPtrArray *sampled;         /* analysis_agent_samples */
-    GHashTable *by_name;        /* the same */
+    GHashTable *by_name;        /* the elements of `sampled`, by the agent's name */
 } time_panel;
 
 typedef struct agents {

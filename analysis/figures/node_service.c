@@ -56,7 +56,8 @@ typedef enum mark {
 #define PATH_ENDS \
     " UNION ALL SELECT mn_id, max(ended_ns), 9, NULL FROM node_path WHERE " OF_MINE " GROUP BY 1"
 
-/* A shorter doubt is the time until a node hears of its new agent, and is not worth a line. */
+/* An uncertain stay shorter than this is only the time until a node hears of its new agent, and is
+ * not drawn. */
 static const double ROUND_TRIP_S = 0.1;
 
 typedef enum service_state { NOT_SERVED, SERVED, PERHAPS_SERVED, LEFT } service_state;
@@ -151,7 +152,7 @@ static void enter_state(followed_node *n, double t_s, service_state state)
     n->since_s = t_s;
 }
 
-/* own: the mark is about the node's agent. */
+/* `own` is true if the mark is about the node's own agent. */
 static void remember_mark(followed_node *n, mark what, bool own)
 {
     if (what == MARK_BOUND)
@@ -164,9 +165,9 @@ static void remember_mark(followed_node *n, mark what, bool own)
     n->interruptions += (what == MARK_INTERRUPTED) - (what == MARK_RESUMED);
 }
 
-/* With a history, a node that no MARK_UNBOUND has reached still has its binding. Events do not tell
- * when a node registers again with the same agent, so only the end of an outage proves that. It
- * proves nothing during a shutdown, since the packet that ends it may wait for the restart. */
+/* With a history, a node keeps its binding until a MARK_UNBOUND. Without one, no event tells when a
+ * node registers again with the same agent, so only the end of an outage proves that. During a
+ * shutdown it proves nothing, since the packet that ends the outage may wait for the restart. */
 static void apply_mark(followed_node *n, double t_s, mark what, const char *agent, bool history)
 {
     const bool own = agent && agent == n->agent;

@@ -25,6 +25,7 @@ GPtrArray *analysis_stays(analysis_results *results, int64_t run_id, const GPtrA
 
 /* Names as a list for SQL's IN (). Free with g_free. */
 char *analysis_quoted_names(const GPtrArray *names);
-/* NULL if analysis_stays can be trusted for this run. Otherwise the run has no history, and the
- * result says when its events do not tell who served a node: "after a takeover". */
+/* Returns NULL if analysis_stays can be trusted for this run. Otherwise the run has no history, and
+ * the result names the situation in which its events do not show a node's agent, such as "after a
+ * takeover". */
 const char *analysis_stays_unknown(analysis_results *results, int64_t run_id);

@@ -101,8 +101,8 @@ static void add_log_tic(GArray *tics, const log_axis *a, double value, const cha
         g_array_append_vals(tics, &(log_tic){value, text}, 1);
 }
 
-/* Tics at the powers of ten, of which every `step`th has a label, and at their multiples, of which
- * those with a digit in `multiples` have one. */
+/* Returns tics at the powers of ten and at their multiples. Every `step`th power has a label, and
+ * so has each multiple whose leading digit is in `multiples`. */
 static GArray *decade_tics(const log_axis *a, int step, const char *multiples)
 {
     enum { MOST_DECADES_WITH_MULTIPLES = 7 };

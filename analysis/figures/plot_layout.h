@@ -50,8 +50,8 @@ int analysis_plot_text_depth(const analysis_plot *plot, const char *text, analys
                              int length);
 /* Draw a wrapped text, and return its depth. */
 int analysis_plot_text(analysis_plot *plot, const char *text, const analysis_text_box *box);
-/* Draw a text at plot->top, and move that below it. The text begins at the left edge of the panels,
- * or further left if it is long. */
+/* Draw a text at plot->top, and move plot->top below the text. The text begins at the left edge of
+ * the panels, or further left if it is long. */
 void analysis_plot_heading(analysis_plot *plot, const char *text, analysis_font font);
 /* A line at the top of the picture for what a reader must not miss, such as the subset that is
  * shown. Call it before anything else is drawn. */
@@ -59,8 +59,9 @@ void analysis_plot_subtitle(analysis_plot *plot, const char *text);
 
 /* ---- legends (plot_legend.c) -------------------------------------------------------------- */
 
-/* Lay out a legend at plot->top, and move that below it. The first panel must then draw each entry
- * with analysis_plot_title; gnuplot itself would place a plain title, and not wrap it. */
+/* Lay out a legend at plot->top, and move plot->top below the legend. The first panel must then
+ * draw each entry with analysis_plot_title; gnuplot itself would place a plain title, and not wrap
+ * it. */
 void analysis_plot_legend(analysis_plot *plot, char *const *labels, int n);
 /* The clause "title ..." of a plot element, which makes it entry i of the legend. */
 const char *analysis_plot_title(const analysis_plot *plot, guint i);
@@ -80,7 +81,8 @@ void analysis_plot_linear(analysis_plot *plot, char axis, double low, double hig
 double analysis_plot_tic_step(const analysis_plot *plot, char axis, double low, double high);
 /* Make an axis logarithmic, and set its range and tics. 0 < low < high. */
 void analysis_plot_log(analysis_plot *plot, char axis, double low, double high);
-/* Label the places 0, 1, ... of the x axis with names. air: the range beyond the first and last. */
+/* Label the places 0, 1, ... of the x axis with names. The axis extends by `air` beyond the first
+ * and the last place. */
 void analysis_plot_columns(analysis_plot *plot, const GPtrArray *names, double air);
 /* Label the rows 0, 1, ... of the y axis with names, from the top. */
 void analysis_plot_rows(analysis_plot *plot, const GPtrArray *names);

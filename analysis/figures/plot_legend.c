@@ -3,11 +3,11 @@
 
 #include "analysis/figures/plot_draw.h"
 
-/* In pixels. gnuplot scales the first two by its estimate of a character's width, which depends on
- * the format; these are upper bounds. */
+/* All values are pixels. SAMPLE and TEXT_GAP are upper bounds, because gnuplot scales them by its
+ * estimate of a character's width, which depends on the format. */
 enum { SAMPLE = 44, TEXT_GAP = 12, COLUMN_GAP = 8, ROW_GAP = 2, ROOM_BELOW = 12 };
 
-/* Tags of gnuplot's labels from this one on continue the entries that have several lines. */
+/* The labels for the further lines of a wrapped entry get gnuplot tags from this number on. */
 enum { FIRST_TAG = 1500 };
 
 /* Place an entry whose sample ends at x, and return its height. tag: the next free one. */

@@ -10,7 +10,7 @@
 /* The size of the normal font, in pixels, in the format in which it is largest. */
 static const double EM = 13.4;
 
-/* Tags of gnuplot's labels from this one on belong to this file. */
+/* The labels that this file places get gnuplot tags from this number on. */
 enum { FIRST_TAG = 2000 };
 
 /* The width of a character, in percent of the font's size. The table is that of DejaVu Sans, which
