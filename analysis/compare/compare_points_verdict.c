@@ -39,7 +39,7 @@ static char *points_with(const GPtrArray *points, guint policy, analysis_standin
     return g_string_free(out, FALSE);
 }
 
-/* Why the first of the differences that do not count is biased, as a sentence. */
+/* Returns a sentence that gives the reason for the first biased difference, or "". */
 static const char *first_bias(const GPtrArray *points, guint policy)
 {
     ANALYSIS_EACH(const analysis_point, point, points)

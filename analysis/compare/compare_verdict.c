@@ -353,7 +353,7 @@ static void put_one_pair(const verdict *v)
     put_warm_up(v);
 }
 
-/* This comes first, since it changes what all differences mean. */
+/* This remark comes first in a verdict, since it changes what all differences mean. */
 static void put_idle_failures(const verdict *v)
 {
     const guint sides[] = {v->policy, 0};

@@ -11,7 +11,8 @@
 /* Losses lower the load, so a policy must not lose more packets than static DHAAD. One in a
  * thousand is allowed, since moving a node may cost some. */
 #define LOSS 0.001
-/* The share of the gap by which a policy's mean load may exceed that of static DHAAD. */
+/* A policy's mean load may exceed that of static DHAAD by this share of the gap between the peak
+ * load of static DHAAD and its LPT reference. */
 #define MORE_TRAFFIC 0.1
 
 /* Index of static DHAAD; n_policies if it was not run. */
@@ -41,8 +42,9 @@ static void measure_way(const analysis_comparison *c, const double *loads, analy
     out->interval.known = out->known && out->n >= analysis_fewest_runs(c->level);
 }
 
-/* Traffic that static DHAAD loses before it reaches an agent, as after a failure, is in neither
- * its peak load nor its LPT reference. A policy that forwards this traffic cannot reach them. */
+/* Traffic that static DHAAD loses before it reaches an agent, as after a failure, is in neither its
+ * peak load nor its LPT reference. Neither value is a fair reference for a policy that forwards
+ * this traffic. */
 static bool has_more_traffic(const analysis_comparison *c, guint policy)
 {
     const analysis_compare_side own = {c, policy}, plain = {c, static_dhaad_of(c)};

@@ -108,7 +108,8 @@ typedef struct table {
     int width;              /* of a column */
     char *ids;              /* ids of its runs: "1, 2, 5" */
     bool is_sample;         /* some run simulated only a sample of the sessions */
-    const struct table *whole;      /* the columns of all tables */
+    /* the table with all columns, of which this one may be a part */
+    const struct table *whole;
     GString *out;
 } table;
 
@@ -441,7 +442,7 @@ static void put_brief_table(table *t)
         put_metric_row(t, analysis_metric_row_find(brief_rows[k].metric), brief_rows[k].always);
 }
 
-/* With several tables, each repeats the names of its policies. */
+/* If the policies are split over several tables, each table of agents repeats their names. */
 static void put_brief_agents(table *t)
 {
     g_autoptr(GPtrArray) tables = analysis_load_table(t->results, t->columns, t->n,
@@ -544,7 +545,8 @@ static void put_incomplete(analysis_results *r, const char *ids, GString *out)
         g_string_append_printf(out, "%s%s\n", g_str_has_suffix(out->str, "\n\n") ? "" : "\n", text);
 }
 
-/* A note may begin with the policies that it applies to. */
+/* Does `note` end with the text `told`, which the reader has seen? Only the end is compared,
+ * because a note may begin with the policies that it applies to. */
 static gboolean is_end_of_note(gpointer told, gpointer unused, gpointer note)
 {
     (void)unused;
@@ -642,7 +644,8 @@ static void put_failure_remarks(const table *t)
         analysis_format_wrap(t->out, analysis_print("%s.", coarse));
 }
 
-/* Queues that overflow without any overload look like a contradiction. */
+/* Load excludes signalling, so queues can overflow although no agent is overloaded. Without this
+ * remark, that would look like a contradiction. */
 static void put_signalling_remark(const table *t)
 {
     static const double NOTICEABLE = 0.01;      /* of the packets sent */
