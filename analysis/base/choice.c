@@ -11,7 +11,7 @@
 typedef struct difference {
     const char *subject;        /* a key, or the header of a section that only one setup has */
     const char *value, *chosen; /* of the key; NULL if a setup lacks it, "" for a section */
-    const char *id;             /* the same for differences that only `value` tells apart */
+    const char *id;             /* equal for differences that are alike except for `value` */
 } difference;
 
 /* What runs of one configuration, policy and code version share. */
@@ -23,7 +23,7 @@ typedef struct setup {
     GPtrArray *swept;           /* keys that may differ within a set of runs that belong together */
     const char *hash;           /* of `keys` and `values` */
     const char *why;            /* why all its runs are left out, as in `candidate`; or NULL */
-    GArray *differences;        /* difference; empty unless they are that reason */
+    GArray *differences;        /* difference; empty unless differences are the reason in `why` */
     bool whole;                 /* has a complete run */
     bool seen, fits;            /* seen: in a set that was tried; fits: in the chosen set */
 } setup;
@@ -280,7 +280,7 @@ static const setup *choose_set(const chooser *c, bool *compares)
     return best;
 }
 
-/* If a point of the chosen sweep has this value, it is not the reason to leave out a run. */
+/* Does a point of the chosen sweep have this value? Then the value is no reason to omit a run. */
 static bool is_chosen_value(const chooser *c, const char *key, const char *value)
 {
     ANALYSIS_EACH(const setup, s, c->setups)
@@ -475,8 +475,8 @@ static char *runs_of_reason(const chooser *c, const char *why, guint *n)
     return g_strdup_printf("run%s %s", *n == 1 ? "" : "s", list->str);
 }
 
-/* The values with which the setups that are left out for a reason have this difference. NULL if
- * one of them does not have it. */
+/* Returns the values that the key of `like` has in the setups that are left out for the reason
+ * `why`, or NULL if one of these setups does not have that difference. */
 static GPtrArray *values_of_difference(const chooser *c, const char *why, const difference *like)
 {
     g_autoptr(GPtrArray) values = g_ptr_array_new();

@@ -31,7 +31,7 @@ typedef struct collector {
     rank_sums *ranks;           /* pool by pool */
     guint *first_rank;          /* by pool: index into `ranks` */
     double seconds;             /* of the runs, after the warm-up */
-    /* Sums of the lengths of windows: with an agent in service; with load. */
+    /* The total length of the windows that had an agent in service, and of those that had load. */
     double served_s, loaded_s;
     bool several_absent;
 } collector;
@@ -257,7 +257,7 @@ static void measure_agents(collector *c, const GPtrArray *agents, guint first, g
         measure_agent(&c->agents[i], agents->pdata[i], first, last);
 }
 
-/* False if there is no window. */
+/* Returns false if the run has no window to add. */
 static bool add_windows(collector *c, const GPtrArray *agents, double warm_up_s)
 {
     const analysis_agent_samples *clock = agents->pdata[0];

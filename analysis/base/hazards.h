@@ -5,7 +5,7 @@
 
 #include "analysis/base/results.h"
 
-/* A condition on table `note`: many packets of the run passed no agent. */
+/* A condition on table `note`: the note says that many packets of the run bypassed the agents. */
 #define ANALYSIS_IS_BYPASS "text GLOB 'delays are those of tunnelled*'"
 
 /* A condition on table `note`. These are the notes of models/hazards.c, and that of models/world.c

@@ -11,13 +11,13 @@
     " AND s.node_id = f.node_id AND s.t_ns <= f.began_ns" \
     " ORDER BY t_ns DESC LIMIT 1 OFFSET " BACK ")"
 
-/* SQL: failure `f` met an idle agent. A failure that hits none of the agent's nodes is a lossless
- * failover instead. In fluid mode the counts cover only nodes with probes, so the samples must
- * agree that the agent forwarded nothing. */
+/* SQL: failure `f` met an idle agent. If the agent had nodes and none lost a packet, the failover
+ * was lossless and the agent was not idle. In fluid mode the counts cover only nodes with probes,
+ * so the samples must also show that the agent forwarded nothing. */
 #define IDLE "(nodes_bound = 0 AND nodes_hit = 0" \
              " AND coalesce(" TUNNELLED("0") " = " TUNNELLED("1") ", 1))"
 
-/* Older files do not record whom a failure hit. */
+/* Older files do not record which nodes a failure affected. */
 static bool counts_nodes(analysis_results *r)
 {
     return analysis_any(r, "SELECT 1 FROM pragma_table_info('failure') WHERE name = 'nodes_bound'");
@@ -49,7 +49,8 @@ const char *analysis_idle_failure_note(analysis_results *r, const char *all_ids,
                                 all_ids, policy);
     const char *run_ids = analysis_print("%s", own);
     sqlite3_free(own);
-    /* The agents of a site fail together, and have one failure if any of them is busy. */
+    /* Agents that fail at the same time, as those of a site do, count as one failure. It met an
+     * idle agent only if all of them were idle. */
     g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
         "SELECT agents, min(began_ns), sum(idle), count(*) FROM (SELECT began_ns,"
         "  group_concat(n.name, ' and ') AS agents, min(" IDLE ") AS idle"

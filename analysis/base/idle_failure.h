@@ -10,8 +10,8 @@
  * them idle? */
 bool analysis_all_failures_idle(analysis_results *results, const char *run_ids);
 
-/* Sentences on the failures that met an idle agent in those of the runs that have this policy, with
- * the agent to fail instead if the runs tell; or NULL. The last full stop is left out. Do not free
- * it. */
+/* Returns sentences on the failures that met an idle agent in those of the runs that have this
+ * policy, or NULL. They suggest a busier agent to fail instead, if the runs show one. The last full
+ * stop is left out. Do not free the text. */
 const char *analysis_idle_failure_note(analysis_results *results, const char *run_ids,
                                        const char *policy);

@@ -81,7 +81,7 @@ analysis_sample analysis_loss_value(analysis_results *r, const analysis_runs *ru
         return analysis_sum(r, runs, table, "cause", line->cause, "packets");
     if (line->kind == ANALYSIS_LOSS_ALL)
         return analysis_total(r, runs, table, NULL, "packets");
-    /* A sample has the traffic of all sessions, but only the signalling of its own. */
+    /* A sampled run carries the traffic of all sessions, but the signalling of the sample only. */
     if (analysis_scale_of(r, runs->ids) > 1)
         return (analysis_sample){.mean = NAN};
     return analysis_total(r, runs, "loss", "application_loss", "packets");

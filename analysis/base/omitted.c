@@ -95,8 +95,9 @@ static double tolerated_share(const analysis_metric_row *row)
     return strstr(name, "_p99") || g_str_has_suffix(name, "_max") ? 0.01 : 0.05;
 }
 
-/* The censored share above which a metric is a lower bound. A smaller backlog than usual counts if
- * it exceeds the loss: 0.2 % lost says little beside 4 % queued. */
+/* Returns the censored share above which a metric is a lower bound. For loss, the limit falls to
+ * the loss ratio itself, but not below LEAST_BACKLOG: a loss of 0.2 % says little if 4 % of the
+ * packets are still queued. */
 static double censored_limit(const omission *o, const analysis_metric_row *row,
                              const analysis_means *means)
 {
@@ -116,8 +117,9 @@ static double needed_survival(const analysis_metric_row *row)
     return g_str_has_suffix(name, "_p99") ? 0.01 : 0;
 }
 
-/* Censoring makes the statistic a lower bound, unless departures of nodes account for all of it but
- * the share `limit` of the cases, and the curve of every run comes down far enough. */
+/* Does censoring make the statistic a lower bound? It does, unless departures of nodes account for
+ * all censored cases except at most the share `limit` of all cases, and the Kaplan-Meier curve of
+ * every run falls to needed_survival. */
 static bool censoring_bounds(analysis_results *results, const analysis_cases *cases,
                              const analysis_metric_row *row, double limit)
 {

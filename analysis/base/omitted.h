@@ -16,8 +16,9 @@ typedef struct analysis_means {
 } analysis_means;
 
 /* Is the metric's value a lower bound? It is if many cases were still in progress (censored) when
- * the runs ended. If their nodes left instead, it is only if the longest cases are among them.
- * run_ids is a list such as "1, 2, 5", and `means` gives the means of metrics over those runs. */
+ * the runs ended. Cases that were censored because their nodes left make it a lower bound only if
+ * the longest cases are among them. run_ids is a list such as "1, 2, 5", and `means` gives the
+ * means of metrics over those runs. */
 bool analysis_is_lower_bound(analysis_results *results, const char *run_ids,
                              const analysis_metric_row *row, const analysis_means *means);
 /* The same with the means that the results file has. */
@@ -39,10 +40,10 @@ const char *analysis_omits_more(const analysis_metric_row *row, const analysis_m
 const char *analysis_runs_omit_more(analysis_results *results, const analysis_runs *better,
                                     const analysis_runs *worse, const analysis_metric_row *row);
 
-/* A run without any outage records 0 as their duration. Beside runs that had outages, that would
- * shorten the mean. Returns an SQL condition on `metric m` that holds for these values, among the
- * runs "1, 2, 5". If none of the runs had an outage, their 0 stands, unless the failed
- * agents served no node, so that no outage could occur. g_free. */
+/* A run without any outage records 0 as the duration of outages. Averaged with runs that had
+ * outages, that 0 would shorten the mean. Returns an SQL condition on `metric m` that selects these
+ * values among the runs "1, 2, 5". If none of the runs had an outage, their 0 is kept, unless the
+ * failed agents served no node, so that no outage could occur. g_free. */
 char *analysis_eventless_sql(const char *run_ids);
 
 /* Do these functions read this metric? */

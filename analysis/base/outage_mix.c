@@ -45,7 +45,8 @@ static bool failures_decide(analysis_results *results, const char *ids, const ch
         return false;
     const double mean_s = own.seconds / own.n, difference_s = other.seconds / other.n - mean_s;
     const double standardised_s = weights > 0 ? weighted_s / weights : 0;
-    /* The mix must explain over half of the difference, and half of the least one that matters. */
+    /* The mix of failures must explain more than half of the difference, and more than half of the
+     * smallest difference that matters. */
     const double least_s = ANALYSIS_TRIFLE_PERCENT / 100.0 * mean_s;
     const double of_mix_s = copysign(1, difference_s) * (difference_s - standardised_s);
     return of_mix_s > fmax(fabs(difference_s), least_s) / 2;
@@ -64,7 +65,8 @@ static outage_sum outages_per_run(analysis_results *results, const char *ids)
     return (outage_sum){sqlite3_column_double(s, 0) / runs, sqlite3_column_double(s, 1) / runs};
 }
 
-/* Has `more` far more outages, and a lower mean of which the total time confirms under half? */
+/* Does `more` have far more outages and a lower mean outage, while its total outage time is lower
+ * by less than half as much, in relative terms? */
 static bool is_diluted(outage_sum more, outage_sum fewer)
 {
     static const double FAR_MORE = 1.5;

@@ -45,8 +45,8 @@ static char *packed(const GString *text)
                            g_memory_output_stream_get_data_size(m));
 }
 
-/* The label of a run's group, its replication unless all runs have the same, and the packets that
- * its loss and delay leave out. */
+/* Returns the label of a run's group. It adds the replication if the runs differ in it, and the
+ * share of packets that were still queued at the end, which loss and delay omit. */
 static const char *watched_label(const analysis_subject *t, int64_t run_id)
 {
     guint g = 0;
@@ -98,8 +98,8 @@ static char *data_of(const analysis_subject *subject, const analysis_watch_optio
     return packed(json);
 }
 
-/* The caller's note, which may be NULL, and what the load of these runs needs to be read. Returns
- * HTML; g_free. */
+/* Returns the caller's note, which may be NULL, followed by the caveats on the load and the queues
+ * of these runs. The result is HTML; g_free. */
 static char *note_of(const analysis_subject *t, const char *given)
 {
     g_autoptr(GString) note = g_string_new(given);
