@@ -13,9 +13,12 @@
 
 /* SQL: failure `f` met an idle agent. If the agent had nodes and none lost a packet, the failover
  * was lossless and the agent was not idle. In fluid mode the counts cover only nodes with probes,
- * so the samples must also show that the agent forwarded nothing. */
+ * so the samples must also show that the agent forwarded nothing. Interruptions of unknown cause
+ * may be due to the failure, so a run that has some has no idle failure. */
 #define IDLE "(nodes_bound = 0 AND nodes_hit = 0" \
-             " AND coalesce(" TUNNELLED("0") " = " TUNNELLED("1") ", 1))"
+             " AND coalesce(" TUNNELLED("0") " = " TUNNELLED("1") ", 1)" \
+             " AND NOT EXISTS (SELECT 1 FROM metric m WHERE m.run_id = f.run_id" \
+             "  AND m.name = 'failure_nodes_unattributed' AND m.value > 0))"
 
 /* Older files do not record which nodes a failure affected. */
 static bool counts_nodes(analysis_results *r)

@@ -52,8 +52,9 @@ static bool has_outages_of_pausing_nodes(analysis_results *r, const char *ids)
     return analysis_has_table(r, "outage") && analysis_any(r,
         "SELECT 1 FROM run_param m WHERE run_id IN (%s) AND key GLOB 'traffic*.model'"
         " AND value IN ('calls', 'pareto') AND run_id IN (SELECT run_id FROM outage)"
+        " AND run_id NOT IN (SELECT run_id FROM (" UNRESOLVED_RUNS "))"
         " AND NOT EXISTS (SELECT 1 FROM run_param p WHERE p.run_id = m.run_id"
-        "  AND p.key GLOB 'traffic*.probe' AND p.value = 'on')", ids);
+        "  AND p.key GLOB 'traffic*.probe' AND p.value = 'on')", ids, ids);
 }
 
 static const char *sparse_traffic_note(analysis_results *r, const char *ids)
@@ -77,11 +78,31 @@ static const char *sparse_traffic_note(analysis_results *r, const char *ids)
                                       analysis_format_seconds(gap_s)) : NULL;
 }
 
-const char *analysis_outage_resolution_note(analysis_results *r, const char *ids)
+static const char *coarseness_note(analysis_results *r, const char *ids)
 {
     const char *sampled = sampling_note(r, ids), *sparse = sparse_traffic_note(r, ids);
     if (sampled && sparse)
         return analysis_print("%s. In the other runs, %c%s", sampled, g_ascii_tolower(*sparse),
                               sparse + 1);
     return sampled ? sampled : sparse;
+}
+
+static const char *attribution_note(analysis_results *r, const char *ids)
+{
+    const double nodes = analysis_number(r, "SELECT max(value) FROM metric WHERE run_id IN (%s)"
+                                            " AND name = 'failure_nodes_unattributed'", ids);
+    if (!(nodes > 0))
+        return NULL;
+    return analysis_print("Outages omit interruptions of over 5 s whose cause is unknown (up to "
+                          "%.0f node%s in a run), because the network had interruptions or heavy "
+                          "loss even before the failure. To measure the failure alone, remove those "
+                          "first, for example by lowering the load", nodes, nodes == 1 ? "" : "s");
+}
+
+const char *analysis_outage_accuracy_note(analysis_results *r, const char *ids)
+{
+    const char *coarse = coarseness_note(r, ids), *omitted = attribution_note(r, ids);
+    if (coarse && omitted)
+        return analysis_print("%s. %s", coarse, omitted);
+    return coarse ? coarse : omitted;
 }

@@ -10,7 +10,7 @@
  * Otherwise NULL. */
 const char *analysis_probe_note(analysis_results *results, const char *ids);
 
-/* If packets were so sparse that the outages of some policy may be much longer than measured, or
- * if fluid mode cannot resolve them, returns a note that says so and gives the remedy, without a
- * final full stop. Otherwise NULL. */
-const char *analysis_outage_resolution_note(analysis_results *results, const char *ids);
+/* If packets were so sparse that the outages of some policy may be much longer than measured, if
+ * fluid mode cannot resolve them, or if some interruptions could not be attributed, returns a note
+ * that says so and gives the remedy, without a final full stop. Otherwise NULL. */
+const char *analysis_outage_accuracy_note(analysis_results *results, const char *ids);

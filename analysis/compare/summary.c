@@ -639,7 +639,7 @@ static void put_failure_remarks(const table *t)
     if (mixed)
         analysis_format_wrap(t->out, analysis_print("The mean outages do not show how fast nodes "
                                                     "recover, since %s.", mixed));
-    const char *coarse = analysis_outage_resolution_note(t->results, t->ids);
+    const char *coarse = analysis_outage_accuracy_note(t->results, t->ids);
     if (coarse)
         analysis_format_wrap(t->out, analysis_print("%s.", coarse));
 }

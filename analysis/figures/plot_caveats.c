@@ -62,7 +62,7 @@ void analysis_plot_tell_probes(analysis_plot *p)
     const char *note = analysis_probe_note(p->results, p->ids);
     if (note)
         analysis_plot_warn(p, "%s", note);
-    note = analysis_outage_resolution_note(p->results, p->ids);
+    note = analysis_outage_accuracy_note(p->results, p->ids);
     if (note)
         analysis_plot_warn(p, "%s", note);
 }

@@ -57,6 +57,7 @@ typedef struct node_failures {
      * the node last registered; or 0 */
     uint32_t displaced_by;
     bool rejected;                  /* by an agent, since the node last registered */
+    bool has_unattributed_streak;   /* see the metric failure_nodes_unattributed */
     bool watched;                   /* has flows that are measured */
     bool gone;                      /* has left the simulation, and has not registered since */
 } node_failures;
@@ -100,8 +101,9 @@ static inline failed *model_failed(const struct failures *f, uint32_t number)
 /* measure_outages.c */
 
 void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *trace);
-/* A packet was lost, perhaps by a failure. */
-void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packet, unsigned cause);
+/* A packet was lost, perhaps by a failure. is_by_old_agent: see model_measure_lost_by_move. */
+void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packet, unsigned cause,
+                         bool is_by_old_agent);
 /* The arguments are those of model_measure_delivered. */
 void model_failures_recovered(model_measure *m, const sim_packet *packet, uint32_t via);
 /* The node has left the simulation. */

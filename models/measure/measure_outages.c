@@ -163,12 +163,10 @@ static bool lacks_agent(model_measure *m, uint32_t node)
 
 /* The failure that was in progress at some time from from_ns to to_ns, or 0. Of several, it is that
  * of the agent which the node is trying to reach, or else the latest. Coincidence is the only
- * evidence here, so the result is 0 unless the network was sound before. */
+ * evidence here, which suffices only if the network was sound before. */
 static uint32_t failure_during(const model_measure *m, uint32_t node, int64_t from_ns,
                                int64_t to_ns)
 {
-    if (!was_sound(m->failures))
-        return 0;
     const model_places *places = m->setup.places;
     const uint32_t tried = places ? model_mn_hosts_agent(places, node) : NO_AGENT;
     uint32_t found = 0;
@@ -281,8 +279,11 @@ static void judge_streak(model_measure *m, uint32_t node, outage *o)
         return;
     note_interruption(m, node);
     const uint32_t failure = failure_of_streak(m, node, o);
-    if (failure)
+    node_failures *n = &m->failures->nodes[node];
+    if (failure && (was_sound(m->failures) || unbound(m->failures, n)))
         begin_outage(m, node, o, failure);
+    else if (failure)
+        n->has_unattributed_streak = true;
 }
 
 /* The streak begins when its first packet was sent, since the router may hold one for seconds. */
@@ -339,7 +340,8 @@ static void lose_indirectly(model_measure *m, uint32_t node, unsigned direction,
     extend_streak(m, node, o, packet);
 }
 
-void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packet, unsigned cause)
+void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packet, unsigned cause,
+                         bool is_by_old_agent)
 {
     struct failures *f = m->failures;
     uint32_t end = m->setup.flow_ends[packet->flow];
@@ -354,7 +356,7 @@ void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packe
     const uint32_t failure = failure_of(m, node, where, packet, cause);
     if (goes_on || failure)
         lose_to(m, node, end % 2, goes_on ? o->failure : failure, failure != 0);
-    else
+    else if (!is_by_old_agent)      /* otherwise the loss belongs to a reassignment's outage */
         lose_indirectly(m, node, end % 2, packet);
     const model_flow *flow = m->setup.flows ? &m->setup.net->flows[packet->flow] : NULL;
     if (flow && model_transfers_use(flow))
@@ -452,7 +454,7 @@ void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *tra
         if (model_measure_is_at_home(m, node))
             break;
         note_interruption(m, node);
-        if (!n->displaced_by)
+        if (!n->displaced_by && was_sound(f))
             n->displaced_by = failure_during(m, node, trace->now_ns, trace->now_ns);
         break;
     case MIP6_TRACE_MN_DEREGISTERED:

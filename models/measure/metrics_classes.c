@@ -17,6 +17,7 @@ typedef struct node_class {
     const char *name;
     uint64_t moves, sent, lost;
     model_histogram delay;
+    bool has_measured_outages;              /* the outages of some of its nodes are measured */
 } node_class;
 
 typedef struct classes {
@@ -96,7 +97,7 @@ static void write_class(const classes *c, const model_measure *m, const node_cla
     bool site = x >= c->of_site;
     double s = site ? 0
         : model_movement_class_seconds(m->setup.places, i, sim_now(m->setup.net->engine));
-    bool has_failed = !site && m->failures && m->failures->all->len > 0;
+    bool has_failed = x->has_measured_outages && m->failures->all->len > 0;
     bool has_downloads = !site && m->download_times;
     model_download_times downloads = has_downloads
         ? model_download_times_of(m->download_times, c->of_node, i)
@@ -125,8 +126,11 @@ static void write_class(const classes *c, const model_measure *m, const node_cla
 static void classes_finish(void *self, const model_measure *m)
 {
     const classes *c = self;
-    for (uint32_t i = 0; c->n > 0 && i < m->setup.n_nodes; i++)
-        c->all[c->of_node[i]].moves += model_measure_moves(m, i);
+    for (uint32_t i = 0; c->n > 0 && i < m->setup.n_nodes; i++) {
+        node_class *x = &c->all[c->of_node[i]];
+        x->moves += model_measure_moves(m, i);
+        x->has_measured_outages |= m->failures && m->failures->nodes[i].watched;
+    }
     sim_packet_pool_each(m->setup.net->packets, add_sent, self);
     for (uint32_t i = 0; i < c->n; i++)
         write_class(c, m, &c->all[i], i);

@@ -195,3 +195,8 @@ registered() {
     expect "registered at the end, not $1" "select min(value) = $1 and max(value) = $1 from metric
         where name = 'registered_at_end' and node_id is null"
 }
+
+# has FILE REGEX, lacks FILE REGEX: search the text of a file, regardless of where its lines break.
+unwrapped() { tr '\n' ' ' <"$1" | tr -s ' '; }
+has() { unwrapped "$1" | grep -E -- "$2" >/dev/null || { echo "no /$2/ in $1:"; head -c 4000 "$1"; return 1; }; }
+lacks() { ! unwrapped "$1" | grep -oE -- "$2"; }
