@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "analysis/base/defaults.h"
 #include "analysis/base/setting.h"
 #include "analysis/base/versions.h"
 #include "analysis/report/report_html.h"
@@ -23,13 +24,6 @@
 /* Keys that are named even at their defaults, since they tell that their section exists. */
 #define DEFINING_KEYS \
     "^(nodes .*\\.(count|model)|threat .*\\.kind|loss .*\\.message|distance .*\\.delay)$"
-
-static analysis_defaults defaults;
-
-void analysis_report_use_defaults(analysis_defaults given)
-{
-    defaults = given;
-}
 
 /* A key with a value that is not known to be its default. All texts are interned. */
 typedef struct setting {
@@ -162,16 +156,6 @@ void analysis_report_cases(analysis_page *page)
 
 /* ---- keys that are not at their defaults ---------------------------------------------------- */
 
-/* Is this the profile, rule or system that the label names, as in "assign:random+haha"? */
-static bool is_in_label(const char *key, const char *value, const char *label)
-{
-    static const char *const keys[] = {"policy.profile", "policy.rule", "system.kind", NULL};
-    if (!g_strv_contains(keys, key))
-        return false;
-    g_auto(GStrv) words = g_strsplit_set(label, ":+", -1);
-    return !*value || g_strv_contains((const char *const *)words, value);
-}
-
 static void add_setting(GPtrArray *all, GHashTable *known, setting found, const char *policy)
 {
     char *line = g_strdup_printf("%d %s=%s", found.has_default, found.key, found.value);
@@ -197,6 +181,7 @@ static bool is_varied_key(const GPtrArray *varied, const char *key)
 
 GPtrArray *analysis_report_settings(const analysis_page *page)
 {
+    const analysis_defaults defaults = analysis_known_defaults();
     GPtrArray *all = g_ptr_array_new_with_free_func(setting_free);
     g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GRegex) described = g_regex_new(DESCRIBED_KEYS, G_REGEX_RAW, 0, NULL);
@@ -210,7 +195,7 @@ GPtrArray *analysis_report_settings(const analysis_page *page)
         const char *key = analysis_column(s, 0), *value = analysis_column(s, 1);
         const char *policy = analysis_column(s, 2);
         if (!key || !value || !policy || g_regex_match(described, key, 0, NULL) ||
-            is_in_label(key, value, policy) || is_varied_key(varied, key))
+            analysis_is_in_label(key, value, policy) || is_varied_key(varied, key))
             continue;
         g_autofree char *usual = defaults.of && !g_regex_match(defining, key, 0, NULL)
             ? defaults.of(page->results, sqlite3_column_int64(s, 3), key) : NULL;
@@ -312,6 +297,7 @@ static guint count_sections(const GPtrArray *settings, const char *kind)
 
 static void put_defaults_sentence(analysis_page *page)
 {
+    const analysis_defaults defaults = analysis_known_defaults();
     if (!defaults.of)
         return;
     g_autofree char *versions = analysis_page_text(page, "group_concat(DISTINCT code_version)");
