@@ -95,8 +95,9 @@ static const char *attribution_note(analysis_results *r, const char *ids)
         return NULL;
     return analysis_print("Outages omit interruptions of over 5 s whose cause is unknown (up to "
                           "%.0f node%s in a run), because the network had interruptions or heavy "
-                          "loss even before the failure. To measure the failure alone, remove those "
-                          "first, for example by lowering the load", nodes, nodes == 1 ? "" : "s");
+                          "loss even before the failure. To measure the failure alone, remove "
+                          "those first, for example by lowering the load", nodes,
+                          nodes == 1 ? "" : "s");
 }
 
 const char *analysis_outage_accuracy_note(analysis_results *r, const char *ids)

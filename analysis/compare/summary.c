@@ -71,7 +71,7 @@ static const row move_rows[] = {
     {"far_traffic", false}, {"backhaul_rate", false}, {"backhaul_load", false},
     {"failed_registrations", false}, {"refused_nodes", false}, {"never_served_nodes", false},
     {"registration_timeouts", false}, {"double_binding_seconds", false},
-    {"mn_unfilled_lists", false}, {"registered_at_end", true},
+    {"mn_unfilled_lists", false}, {"registered_at_end", true}, {"unbound_at_end", false},
 };
 
 /* What a sample of the sessions has of move_rows. */

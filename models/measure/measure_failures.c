@@ -6,7 +6,9 @@
 
 #include <math.h>
 
+#include "models/hosts/mn_host.h"
 #include "models/measure/recorders.h"
+#include "models/measure/serving.h"
 #include "models/systems/virtual.h"
 
 /* An agent that has returned carries its share once its load is this part of the mean. */
@@ -169,7 +171,8 @@ void model_measure_returned(model_measure *m, uint32_t agent)
 
 /* ---- How agents share the load -------------------------------------------------------------- */
 
-/* Mean load of the serving agents in the last n seconds. *own: that of `agent`. */
+/* Mean load of the serving agents in the last n seconds; 0 unless there are several to compare.
+ * *own: the load of `agent`. */
 static double mean_load(const model_measure *m, int64_t second, int64_t n, uint32_t agent,
                         double *own)
 {
@@ -184,7 +187,7 @@ static double mean_load(const model_measure *m, int64_t second, int64_t n, uint3
         if (i == agent)
             *own = load;
     }
-    return serving ? sum / serving : 0;
+    return serving > 1 ? sum / serving : 0;
 }
 
 /* Compare the load of an agent that has returned with the mean, over whole seconds after the
@@ -199,6 +202,7 @@ static void follow_return(model_measure *m, int64_t second, uint32_t agent)
     double mean = mean_load(m, second, MIN(n, LOAD_WINDOW_S), agent, &own);
     if (mean <= 0)
         return;
+    x->is_compared = true;
     if (x->share_ns < 0 && own >= SHARE * mean)
         x->share_ns = (second + 1) * SIM_SECOND_NS - x->ended_ns;
     if (n >= LOAD_WINDOW_S)
@@ -250,8 +254,21 @@ static void write_failure(const model_measure *m, uint32_t number)
         .share_ns = x->share_ns, .overshoot = x->overshoot >= 0 ? x->overshoot : NAN});
 }
 
+static uint32_t count_unbound(model_measure *m)
+{
+    const model_places *places = m->setup.places;
+    uint32_t n = 0;
+    for (uint32_t i = 0; places && i < m->setup.n_nodes; i++) {
+        const model_mn_host *host = &places->nodes[i];
+        n += model_mn_exists(host) && mip6_mn_get_state(model_mn_of(host)) == MIP6_MN_REGISTERED &&
+             model_measure_service(m, i).agent == NO_AGENT;
+    }
+    return n;
+}
+
 void model_failures_rows(model_measure *m)
 {
+    m->failures->unbound_at_end = count_unbound(m);
     model_failures_close_outages(m);
     close_windows(m, SIM_NEVER);
     for (uint32_t k = 1; k <= m->failures->all->len; k++)

@@ -19,6 +19,7 @@ typedef struct failed {
     balance survivors;              /* load of the serving agents, if at least two */
     /* from the agent's return until its load reaches SHARE of the mean; -1: not seen */
     int64_t share_ns;
+    bool is_compared;               /* its load after the return was compared with that of others */
     /* the agent's largest load after its return, over the mean of all serving agents; -1: not
      * measured */
     double overshoot;
@@ -91,6 +92,7 @@ struct failures {
     GArray *gaps;
     uint32_t storm_bu;              /* most Binding Updates of an agent in a second, in any storm */
     uint32_t storm_packets;
+    uint32_t unbound_at_end;        /* see the metric of that name */
 };
 
 static inline failed *model_failed(const struct failures *f, uint32_t number)
