@@ -154,6 +154,8 @@ static void put_json_agent(const analysis_agent_story *story, const analysis_age
     analysis_json_number(out, "queue_packets", (double)a->queue_packets);
     analysis_json_number(out, "nodes", unless_sampled(story, (double)a->nodes));
     analysis_json_number(out, "lost_packets", (double)a->lost);
+    analysis_json_number(out, "rejected_at_max_bindings",
+                         unless_sampled(story, (double)a->rejected));
     analysis_json_number(out, "advertised_percent", a->advertised);
     analysis_json_text(out, "failure", a->failure);
     analysis_json_close(out, "}");

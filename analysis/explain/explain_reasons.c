@@ -211,6 +211,18 @@ static bool awaits_first_reply(const analysis_node_story *story, const analysis_
     return strcmp(row->kind, "mobile-node") == 0 && row->second < story->registered_s;
 }
 
+/* Does this second overlap the first registration that succeeded? Every node loses packets then,
+ * whether or not an agent has rejected it before. */
+static bool is_first_registration(const analysis_node_story *story, const analysis_loss_row *row)
+{
+    static const double TAKES_S = 1;    /* duplicate address detection: RFC 4861 RETRANS_TIMER */
+    if (story->services->len == 0)
+        return false;
+    const analysis_service *first = story->services->pdata[0];
+    return row->second + 1 > first->from_s - TAKES_S &&
+           (is_starting(story, row) || awaits_first_reply(story, row));
+}
+
 /* Does a handover drop packets in this way? */
 static bool is_typical_of_handover(const analysis_loss_row *row)
 {
@@ -324,5 +336,7 @@ analysis_reason analysis_explain_loss(analysis_evidence *e, const analysis_node_
     if (find_reason(row->cause, &reason))
         return reason;
     analysis_read_node_evidence(e, story->id);
-    return infer_reason(e, story, row);
+    reason = infer_reason(e, story, row);
+    return reason == ANALYSIS_REASON_REFUSED && is_first_registration(story, row)
+        ? ANALYSIS_REASON_START : reason;
 }

@@ -83,16 +83,41 @@ static void add_agent_losses(analysis_results *r, int64_t run_id, const analysis
                                "nodes. ", analysis_format_count(dropped.mean));
 }
 
+/* The rejected nodes lose their packets elsewhere, so the agent's own losses do not show this. */
+static void add_rejections(analysis_results *r, int64_t run_id, const analysis_agent_story *story,
+                           GString *out)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, 0, story->self->name,
+        "SELECT count(*), min(t_ns) / 1e9, max(t_ns) / 1e9 FROM event WHERE run_id = ?1 AND "
+        ANALYSIS_REJECTED_AT_LIMIT " AND to_node_id = (SELECT node_id FROM node WHERE run_id = ?1"
+        "  AND name = ?3)");
+    const double rejected = analysis_row(r, s) ? sqlite3_column_double(s, 0) : 0;
+    if (rejected == 0)
+        return;
+    const char *count = story->is_sample ? "registrations"
+        : analysis_print("%s registration%s", analysis_format_count(rejected),
+                         rejected == 1 ? "" : "s");
+    g_string_append_printf(out, "%s rejected %s at `max-bindings`, %sat %s", story->self->name,
+                           count, rejected > 1 ? "first " : "",
+                           analysis_time_text(story->clock_s, sqlite3_column_double(s, 1), 1));
+    if (rejected > 1)
+        g_string_append_printf(out, " and last at %s",
+                               analysis_time_text(story->clock_s, sqlite3_column_double(s, 2), 1));
+    g_string_append(out, ". ");
+}
+
 char *analysis_agent_whole_run(analysis_results *r, int64_t run_id,
                                const analysis_agent_story *story)
 {
     GString *out = g_string_new(NULL);
     add_overloads(r, run_id, story, out);
+    add_rejections(r, run_id, story, out);
     add_other_failures(r, run_id, story, out);
     add_agent_losses(r, run_id, story, out);
-    g_string_append_printf(out, "The %s covers only the time from %s to %s; --at selects another.",
-                           story->failure ? "table below" : "following",
+    g_string_append_printf(out, "The %s covers only the time from %s to %s%s; --at selects "
+                           "another.", story->failure ? "table below" : "following",
                            analysis_time_text(story->clock_s, story->from_s, -1),
-                           analysis_time_text(story->clock_s, story->to_s, -1));
+                           analysis_time_text(story->clock_s, story->to_s, -1),
+                           story->in_warm_up ? ", which begins in the warm-up" : "");
     return g_string_free(out, FALSE);
 }

@@ -98,8 +98,8 @@ static char *data_of(const analysis_subject *subject, const analysis_watch_optio
     return packed(json);
 }
 
-/* Returns the caller's note, which may be NULL, followed by the caveats on the load and the queues
- * of these runs. The result is HTML; g_free. */
+/* Returns the caller's note, which may be NULL, followed by the caveats on the load of these
+ * runs. The result is HTML; g_free. */
 static char *note_of(const analysis_subject *t, const char *given)
 {
     g_autoptr(GString) note = g_string_new(given);
@@ -109,9 +109,6 @@ static char *note_of(const analysis_subject *t, const char *given)
     if (analysis_abandoned_note(t->results, t->ids))
         g_string_append(note, " Nodes that have given up their agent count as unserved, but their "
                               "traffic loads it until the binding expires.");
-    const char *aliased = analysis_aliased_queue_note(t->results, t->ids, 1);
-    if (aliased)
-        g_string_append_printf(note, " %s.", aliased);
     return analysis_html(g_strchug(note->str));
 }
 

@@ -14,10 +14,10 @@ class Page {
         data.end = Math.max(...data.runs.map(run => run.end));
         const most = numbers => numbers.reduce((x, y) => Math.max(x, y), 0);
         const all = of => most(data.runs.map(run => most(of(run))));
-        const queue = Math.max(1, all(run => run.agents.map(agent => most(agent.queue))));
         const room = {most: Math.max(1, all(run => run.stays.most.slice(0, -1))), lost: all(run => run.stays.most.slice(-1)),
-                      traffic: most(data.runs.map(run => run.mostTraffic()))};
-        data.runs.forEach(run => Object.assign(run, {longestQueue: queue, room}));
+                      traffic: most(data.runs.map(run => run.mostTraffic())),
+                      limited: data.runs.some(run => run.agents.some(agent => agent.max_bindings))};
+        data.runs.forEach(run => Object.assign(run, {room}));
         this.makeControls();
         this.panels = data.runs.map(run => this.makePanel(run));
         this.listen();
@@ -54,19 +54,20 @@ class Page {
 
     makePanel(run) {
         const canvas = name => element('canvas', {role: 'img', ariaLabel: name});
-        const panel = {run, now: element('p', {className: 'now'}), why: element('p', {className: 'why'}), agents: canvas('Agents and their nodes'),
+        const panel = {run, now: element('p', {className: 'now'}), agents: canvas('Agents and their nodes'),
                        cells: canvas('Cells and the nodes in them'), numbers: element('tbody', {})};
         const heads = ['agent', 'load', 'queue', 'nodes', 'dropped in this sample'].map(text => element('th', {scope: 'col'}, text));
         panel.details = element('details', {}, element('summary', {}, 'Values'),
             element('table', {}, element('thead', {}, element('tr', {}, ...heads)), panel.numbers));
         const agents = this.legend(['bar', '', 'load; the line marks the capacity'],
-            ['thin', 'var(--lost)', `queue; up to the line it is ${plural(run.longestQueue, 'packet')} long`],
-            ['dot', '', 'a node: the larger, the more traffic']);
+            ...(run.agents.some(agent => agent.queue_limit || agent.queue_limit_bytes)
+                ? [['thin', 'var(--lost)', 'queue; at the line, the buffer is full']] : []),
+            ['dot', '', run.bypassed ? 'a node' : 'a node: the larger, the more traffic']);
         const fluid = ['', '', 'Fluid mode concentrates the losses of a second on few nodes: at an overloaded agent, unmarked ' +
             'nodes may lose packets too.'];
         const cells = this.legend(['dot', 'var(--lost)', 'a packet of it is dropped in this second'], ['dot hollow', '', 'it has no agent'],
             ...(run.run.fluid[0] ? [fluid] : []));
-        panel.element = element('section', {className: 'run'}, element('h2', {}, run.label), panel.now, panel.why, agents, panel.agents,
+        panel.element = element('section', {className: 'run'}, element('h2', {}, run.label), panel.now, agents, panel.agents,
             cells, panel.cells, panel.details);
         this.get('runs').append(panel.element);
         return panel;
@@ -96,7 +97,6 @@ class Page {
                 this.choose(chosen);
         };
         on('story', 'click', follow);
-        this.panels.forEach(panel => panel.why.addEventListener('click', follow));
         document.addEventListener('keydown', event => this.key(event));
         addEventListener('resize', () => this.draw());
         matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.draw());
@@ -230,10 +230,6 @@ class Page {
         panel.now.textContent = [plural(bound, 'node') + ' bound to a working agent' + doubt, `${unbound} without one`,
             ...(home ? [`${home} at home`] : []), ...(run.failures.began.length ? [inOutage] : []),
             plural(countUpTo(run.moves, t), 'reassignment') + ' so far', plural(lost, 'packet') + ' lost' + (run.warm_up ? ' (warm-up included)' : '')].join(', ');
-        const {from} = run.trafficAt(t);        /* while it plays, a sentence stays for ten seconds of the run */
-        if (!this.playing || panel.whyOf !== from)
-            drawWhy(run, panel.why, t, groups);
-        panel.whyOf = from;
         if (panel.details.open)
             this.drawNumbers(panel, t);
     }
@@ -241,8 +237,9 @@ class Page {
     drawNumbers(panel, t) {
         panel.numbers.replaceChildren(...panel.run.agents.map((agent, k) => {
             const i = Math.max(0, panel.run.sampleAt(agent, t));
-            const load = panel.run.absenceAt(agent, t) ?? panel.run.loadText(agent, t);
-            const values = [agent.name, load, agent.queue[i], panel.agentsDrawn.groups[k].length, agent.dropped[i]];
+            const load = panel.run.absenceAt(agent, t) ? panel.run.stateText(agent, t) : panel.run.loadText(agent, t);
+            const queue = panel.run.queueAt(agent, t)?.packets ?? 'unknown';
+            const values = [agent.name, load, queue, panel.agentsDrawn.groups[k].length, agent.dropped[i]];
             return element('tr', {}, ...values.map(value => element('td', {}, String(value ?? ''))));
         }));
     }

@@ -56,9 +56,10 @@ static const struct {
                   " round(target_queue / 655.35, 1) AS target_load, own_count, target_count,"
                   " information_age_ns / 1000000 AS age FROM decision JOIN run USING (run_id)"
                   " WHERE run_id = ?1 AND outcome = 'sent' ORDER BY t_ns"},
-    {"events", "SELECT t_ns / 1000000 AS t, kind, mn_id AS node, from_node_id AS 'from',"
-               " to_node_id AS 'to', detail FROM event WHERE run_id = ?1 AND kind NOT IN"
-               " ('registered', 'switch-answered', 'mn-left') ORDER BY t_ns"},
+    {"moves", "SELECT t_ns / 1000000 AS t FROM event WHERE run_id = ?1 AND kind = 'move'"
+              " ORDER BY t_ns"},
+    {"rejections", "SELECT t_ns / 1000000 AS t, mn_id AS node, to_node_id AS agent FROM event"
+                   " WHERE run_id = ?1 AND " ANALYSIS_REJECTED_AT_LIMIT " ORDER BY t_ns"},
     {"overloads", "SELECT node_id AS agent, began_ns / 1000000 AS began, ended_ns / 1000000 AS"
                   " ended, round(peak_load, 3) AS peak FROM overload WHERE run_id = ?1"},
     {"outages", "SELECT mn_id AS node, direction, began_ns / 1000000 AS began,"
@@ -104,24 +105,42 @@ static void put_page_table(analysis_results *r, int64_t run_id, const char *sql,
     g_string_append_c(out, '}');
 }
 
-static void put_page_agent(const analysis_agent_samples *a, GString *out)
+/* A limit of 0 means none. */
+static void put_page_limits(analysis_results *r, int64_t run_id, int64_t agent, GString *out)
+{
+    static const char *const limits[][3] = {    /* member, key, and the key in [site NAME] */
+        {"max_bindings", "max-bindings", "max-bindings"},
+        {"queue_limit", "queue-limit", "agent-queue-limit"},
+        {"queue_limit_bytes", "queue-limit-bytes", "agent-queue-limit-bytes"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(limits); i++)
+        g_string_append_printf(out, ",\"%s\":%.0f", limits[i][0],
+                               analysis_agent_limit(r, run_id, agent, limits[i][1], limits[i][2]));
+}
+
+static void put_page_agent(analysis_results *r, int64_t run_id, const analysis_agent_samples *a,
+                           GString *out)
 {
     g_string_append_printf(out, "{\"id\":%" G_GINT64_FORMAT ",\"name\":", a->id);
     analysis_json_string(out, a->name);
     g_string_append_printf(out, ",\"capacity\":%.0f", a->server.capacity_bps);
+    g_string_append(out, ",\"capacity_text\":");
+    analysis_json_string(out, analysis_capacity_text(&a->server));
+    put_page_limits(r, run_id, a->id, out);
     if (analysis_agent_is_down(a))
         g_string_append(out, ",\"down\":true");
     ANALYSIS_EACH_IN(const analysis_absence, away, a->absences)
         if (!away->failed && isfinite(away->to_s))
             g_string_append_printf(out, ",\"joins\":%.0f", 1000 * away->to_s);
-    static const char *const names[] = {"t", "rate", "load", "queue", "dropped"};
+    static const char *const names[] = {"t", "rate", "load", "queue", "dropped", "queue_bytes",
+                                        "bindings"};
     for (size_t column = 0; column < G_N_ELEMENTS(names); column++) {
         g_string_append_printf(out, ",\"%s\":[", names[column]);
         for (guint i = 0; i < a->samples->len; i++) {
             const analysis_load_sample *s = &g_array_index(a->samples, analysis_load_sample, i);
             const double values[] = {s->t_s * 1000, s->offered_bps,
                                      isnan(s->load) ? s->offered_bps : 1000 * s->load,
-                                     (double)s->queue_packets, (double)s->dropped};
+                                     (double)s->queue_packets, (double)s->dropped,
+                                     (double)s->queue_bytes, (double)s->bindings};
             g_string_append_printf(out, "%s%.0f", i ? "," : "", values[column]);
         }
         g_string_append_c(out, ']');
@@ -155,12 +174,16 @@ void analysis_watch_run(analysis_results *r, int64_t run_id, GString *out)
                               " FROM run_param WHERE run_id = ?1 AND key GLOB 'traffic*.step'"
                               " AND quantity(value) > 0) AS fluid FROM run WHERE run_id = ?1", out);
     g_string_append_printf(out, ",\"only_probes\":%d", analysis_probe_note(r, id) != NULL);
+    g_string_append_printf(out, ",\"bypassed\":%d", analysis_has_route_optimisation(r, id));
+    g_autofree char *aliased = analysis_aliased_agents(r, id, 1);
+    g_string_append(out, ",\"aliased\":");
+    analysis_json_string(out, aliased ? aliased : "");
     g_string_append_printf(out, ",\"warm_up\":%.0f,\"rates\":%d,\"agents\":[",
                            1000 * analysis_warm_up_s(r, run_id), analysis_has_rates(r, run_id));
     g_autoptr(GPtrArray) agents = analysis_agents_sampled(r, run_id);
     for (guint i = 0; i < agents->len; i++) {
         g_string_append(out, i ? "," : "");
-        put_page_agent(g_ptr_array_index(agents, i), out);
+        put_page_agent(r, run_id, g_ptr_array_index(agents, i), out);
     }
     g_string_append_c(out, ']');
     for (size_t i = 0; i < G_N_ELEMENTS(tables); i++) {
@@ -175,8 +198,5 @@ void analysis_watch_run(analysis_results *r, int64_t run_id, GString *out)
     g_string_append(out, "},\"causes\":{");
     put_words(r, run_id, "SELECT DISTINCT cause FROM node_loss WHERE run_id = ? ORDER BY 1",
               analysis_cause_words, out);
-    g_string_append(out, "},\"troubles\":{");
-    put_words(r, run_id, "SELECT DISTINCT kind FROM event WHERE run_id = ? ORDER BY 1",
-              analysis_trouble_words, out);
     g_string_append(out, "}}");
 }

@@ -110,7 +110,8 @@ class Run {
         this.serviceStarts = startsOf(this.services.node, this.nodeOf, this.n);
         this.pathStarts = startsOf(this.paths.node, this.nodeOf, this.n);
         this.stays = new Stays(this);
-        this.moves = this.events.t.filter((t, i) => this.events.kind[i] === 'move');
+        this.moves = raw.moves.t;
+        this.aliased = raw.aliased.split(', ');
         let sum = 0;
         this.lostSoFar = this.losses.packets.map(packets => sum += packets);
         this.highest = this.highestLoads();
@@ -146,6 +147,30 @@ class Run {
             : rate(agent.rate[this.sampleAt(agent, t)] ?? 0);
     }
 
+    /* "62 % of 10 Mbit/s", or why the agent has no load. An agent that drains still forwards. */
+    stateText(agent, t) {
+        const absence = this.absenceAt(agent, t), load = this.loadText(agent, t);
+        if (absence === 'drain')
+            return agent.rate[this.sampleAt(agent, t)] > 0 ? `draining, ${load}` : 'drained';
+        return absence ?? (agent.capacity ? `${load} of ${agent.capacity_text}` : load);
+    }
+
+    /* The sampled queue: its packets, and the share of the buffer that they fill, which is 0 without a limit. It is null
+     * if the samples coincide with periodic packets, and so overstate the queue. */
+    queueAt(agent, t) {
+        if (this.aliased.includes(agent.name))
+            return null;
+        const i = this.sampleAt(agent, t), share = (used, limit) => limit ? (used ?? 0) / limit : 0;
+        return {packets: agent.queue[i] ?? 0,
+                fill: Math.max(share(agent.queue[i], agent.queue_limit), share(agent.queue_bytes[i], agent.queue_limit_bytes))};
+    }
+
+    /* The number of registrations that the agent rejected at max-bindings between two times. */
+    countRejected(agent, from, to) {
+        const r = this.rejections;
+        return r.agent.slice(countUpTo(r.t, from), countUpTo(r.t, to)).filter(id => id === agent.id).length;
+    }
+
     /* The agents whose loads can be ranked: those with a capacity limit, or all if none has one. */
     rankedAgents() {
         const limited = this.agents.filter(agent => agent.capacity);
@@ -167,13 +192,14 @@ class Run {
     }
 
     /* Traffic of each node in these ten seconds in bit/s, and the nodes in the order of it. Nodes with about
-     * the same traffic keep their places in the order. */
+     * the same traffic keep their places in the order. With route optimisation all rates are 0, because the run does not
+     * record how much of a node's traffic passes its agent. */
     trafficAt(t) {
         const {from, seconds, first, last} = this.loadsAround(t);
         if (this.traffic?.from === from)
             return this.traffic;
         const rates = new Float64Array(this.n);
-        for (let i = first; i < last; i++)
+        for (let i = first; i < last && !this.bypassed; i++)
             rates[this.nodeOf.get(this.loads.node[i])] += this.loads.bytes[i] * 8 / seconds;
         const mean = rates.reduce((x, y) => x + y, 1) / this.n;
         const size = rates.map(rate => Math.round(Math.log2(1 + rate / mean)));
@@ -184,7 +210,7 @@ class Run {
     mostTraffic() {
         const {t, agent, bytes} = this.loads, sums = new Map();
         let most = 1;
-        for (let i = 0; i < t.length; i++) {
+        for (let i = 0; i < t.length && !this.bypassed; i++) {
             if (t[i] !== t[i - 1])
                 sums.clear();
             sums.set(agent[i], (sums.get(agent[i]) ?? 0) + bytes[i] * 8 / Math.min(10, (this.end - t[i]) / 1000));

@@ -131,20 +131,20 @@ class Places {
 
 /* ---- agents ------------------------------------------------------------------------------------- */
 
-const HEAD = 50, TALL = 380;
+const LINE = 15, TALL = 380;
 
 /* Boxes of equal size. The area of a node is `least` and `perBit` for its traffic, so that a box has room for
  * the most nodes and the most traffic that an agent ever had in any run. */
 function layoutAgents(run, width) {
-    const n = run.agents.length, {most, lost, traffic} = run.room;
+    const n = run.agents.length, {most, lost, traffic, limited} = run.room, head = 64 + (limited ? 2 * LINE : 0);
     const rows = Math.max(1, Math.ceil(n / Math.max(1, Math.min(n, Math.floor(width / 120)))));
     const columns = Math.max(1, Math.ceil(n / rows)), box = width / columns, wide = box - 16;
     const wanted = Math.max(Math.min(most * 300 / wide, 150), most * 12 / wide);
-    const high = Math.max(30, Math.min(wanted, TALL / rows - HEAD)), area = wide * high, height = HEAD + high + 8;
+    const high = Math.max(30, Math.min(wanted, TALL / rows - head)), area = wide * high, height = head + high + 8;
     const dot = Math.max(2, Math.min(9, Math.floor(Math.sqrt(width * 60 / lost))));     /* of a node without an agent */
     const perLine = Math.max(1, Math.floor((width - 10) / dot));
-    return {dot, columns, box, wide, high, height, perLine, bottom: rows * height, mean: area / most,
-            least: area * .2 / most, perBit: area * .8 / traffic,
+    return {head, dot, columns, box, wide, high, height, perLine, bottom: rows * height, mean: area / most,
+            least: area * (run.bypassed ? 1 : .2) / most, perBit: area * .8 / traffic,
             total: rows * height + (lost ? 18 + Math.ceil(lost / perLine) * dot : 0)};
 }
 
@@ -170,12 +170,23 @@ function placeNodes(i, nodes, rates, l, place) {
     const upTo = [0];
     nodes.forEach((node, k) => upTo.push(upTo[k] + l.least + rates[node] * l.perBit));
     const high = Math.min(l.high, upTo[nodes.length] / l.wide);
-    const floor = Math.floor(i / l.columns) * l.height + HEAD + l.high;
+    const floor = Math.floor(i / l.columns) * l.height + l.head + l.high;
     divide(nodes, upTo, 0, nodes.length, i % l.columns * l.box + 10, floor - high, l.wide, high, place);
 }
 
+/* The bindings include stale ones, which occupy the table but are not drawn as nodes. */
+function drawBindings(run, agent, x, y, wide, t, c, colours) {
+    const bindings = agent.bindings[run.sampleAt(agent, t)] ?? 0, rejected = run.countRejected(agent, t - 10000, t);
+    const [held, most] = [bindings, agent.max_bindings].map(n => n.toLocaleString('en'));
+    c.fillStyle = bindings >= agent.max_bindings ? colours.lost : colours.ink;
+    c.fillText(`${held} of ${most} bindings`, x, y, wide);
+    c.fillStyle = colours.lost;
+    if (rejected)
+        c.fillText(`rejected ${rejected.toLocaleString('en')} in 10 s`, x, y + LINE, wide);
+}
+
 function drawAgent(data, run, i, served, l, t, c, view) {
-    const agent = run.agents[i], share = run.loadAt(agent, t), sample = Math.max(0, run.sampleAt(agent, t));
+    const agent = run.agents[i], share = run.loadAt(agent, t), queue = run.queueAt(agent, t);
     const left = i % l.columns * l.box + 2, top = Math.floor(i / l.columns) * l.height, wide = l.box - 8;
     const {colours} = view;
     c.fillStyle = colours.tint;
@@ -183,20 +194,21 @@ function drawAgent(data, run, i, served, l, t, c, view) {
     c.fillStyle = agentColour(colours, i);
     c.fillRect(left, top, 4, l.height - 4);
     c.fillStyle = colours.ink;
-    const text = run.absenceAt(agent, t) ?? run.loadText(agent, t);
-    c.fillText(run.placed(agent.id, agent.name), left + 8, top + 9, wide - 8);
-    c.fillText(plural(served, 'node'), left + 8, top + 25, wide * (agent.capacity ? .6 : .4));
-    c.textAlign = 'right';
-    c.fillText(text, left + wide, top + 25, wide * (agent.capacity ? .35 : .5));
-    c.textAlign = 'left';
+    const nodes = plural(served, 'node'), nodesWide = Math.min(c.measureText(nodes).width, wide * .45);
+    c.fillText(run.placed(agent.id, agent.name), left + 8, top + 9, wide - 14 - nodesWide);
+    c.fillText(nodes, left + wide - nodesWide, top + 9, nodesWide);
+    c.fillText(run.stateText(agent, t), left + 8, top + 25, wide - 8);
+    c.fillText('queue: ' + (queue ? plural(queue.packets, 'packet') : 'unknown'), left + 8, top + 55, wide - 8);
+    if (agent.max_bindings)
+        drawBindings(run, agent, left + 8, top + 55 + LINE, wide - 8, t, c, colours);
     const full = (wide - 8) / 1.5;              /* the bar ends at 150 % */
     c.fillStyle = levelColour(data, share);
     c.fillRect(left + 8, top + 34, Math.min(share, 1.5) * full, 7);
     c.fillStyle = colours.mark;
     if (agent.capacity)
-        c.fillRect(left + 8 + full, top + 32, 1.5, 11);
+        c.fillRect(left + 8 + full, top + 32, 1.5, 15);
     c.fillStyle = colours.lost;
-    c.fillRect(left + 8, top + 43, (agent.queue[sample] ?? 0) / run.longestQueue * full, 2.5);
+    c.fillRect(left + 8, top + 43, Math.min(queue?.fill ?? 0, 1) * full, 2.5);
     if (view.chosen.agent === agent.name) {
         c.strokeStyle = colours.ink;
         c.lineWidth = 2;
@@ -204,7 +216,7 @@ function drawAgent(data, run, i, served, l, t, c, view) {
     }
 }
 
-/* A node. It is faint, and the answer is false, where the nodes of another agent or class are looked for. */
+/* A node. It is faint where the nodes of another agent or class are looked for. */
 function drawNode(run, node, agent, x, y, wide, high, c, view) {
     const none = agent === run.agents.length, {chosen, colours} = view;
     const other = chosen.agent ? none || run.agents[agent].name !== chosen.agent
@@ -219,7 +231,6 @@ function drawNode(run, node, agent, x, y, wide, high, c, view) {
         c.fillRect(x, y, wide, high);
     }
     c.globalAlpha = 1;
-    return !other;
 }
 
 /* Last, so that no other node covers it. */
@@ -235,22 +246,6 @@ function markChosen(run, places, c, view) {
     }
 }
 
-/* Black or white, whichever can be read on a colour. */
-function inkOn(colour) {
-    const [red, green, blue] = [1, 3, 5].map(at => parseInt(colour.slice(at, at + 2), 16));
-    return .3 * red + .59 * green + .11 * blue > 120 ? '#000000' : '#ffffff';
-}
-
-/* In a large node: its share of the traffic of its agent. */
-function drawShare(share, x, y, wide, high, c) {
-    if (share < .1 || wide < 34 || high < 15)
-        return;
-    c.fillStyle = inkOn(c.fillStyle);
-    c.textAlign = 'center';
-    c.fillText(Math.round(share * 100) + ' %', x + wide / 2, y + high / 2 + 1);
-    c.textAlign = 'left';
-}
-
 /* Returns where things are, for clicks. While it plays, nodes glide to their places. */
 function drawAgents(data, run, canvas, t, view) {
     const l = layoutAgents(run, canvas.parentElement.clientWidth), [c] = prepare(canvas, l.total);
@@ -261,7 +256,7 @@ function drawAgents(data, run, canvas, t, view) {
         c.fillText('without an agent', 4, l.bottom + 8);
     }
     const before = view.glides && run.places?.at;
-    const show = (agent, sum) => (node, x, y, wide, high) => {
+    const show = agent => (node, x, y, wide, high) => {
         if (before && before[4 * node + 2] > 0) {
             x = before[4 * node] * .8 + x * .2;
             y = before[4 * node + 1] * .8 + y * .2;
@@ -270,12 +265,10 @@ function drawAgents(data, run, canvas, t, view) {
         }
         places.set(node, x, y, wide, high);
         const gap = Math.min(1, wide / 4, high / 4);
-        if (drawNode(run, node, agent, x, y, wide - gap, high - gap, c, view))
-            drawShare(rates[node] / sum, x, y, wide - gap, high - gap, c);
+        drawNode(run, node, agent, x, y, wide - gap, high - gap, c, view);
     };
-    groups.forEach((nodes, i) =>
-        placeNodes(i, nodes, rates, l, show(i, nodes.reduce((sum, node) => sum + rates[node], 1))));
-    without.forEach((node, i) => show(run.agents.length, Infinity)(node,
+    groups.forEach((nodes, i) => placeNodes(i, nodes, rates, l, show(i)));
+    without.forEach((node, i) => show(run.agents.length)(node,
         4 + i % l.perLine * l.dot, l.bottom + 18 + Math.floor(i / l.perLine) * l.dot, l.dot - 1, l.dot - 1));
     run.places = places;
     markChosen(run, places, c, view);

@@ -49,45 +49,7 @@ function rate(bps) {
 
 /* ---- a node ------------------------------------------------------------------------------------- */
 
-/* Indices of the events between two times, both included. */
-function eventsBetween(run, from, to) {
-    const first = countUpTo(run.events.t, from - 1);
-    return Array.from({length: Math.max(0, countUpTo(run.events.t, to) - first)}, (_, i) => first + i);
-}
-
-/* What the run recorded about a change of agent without a decision: a failure of the last agent that lasted until the
- * node's stay there ended, or what that agent did to a node that then looked for another one. */
-function withoutDecision(run, node, was, before, k) {
-    const e = run.events, s = run.stays, id = run.nodes.id[node], agent = run.agents[s.agent[k]];
-    let ofAgent = null, ofNode = null, isUnaided = false;
-    for (const i of eventsBetween(run, s.from[before], s.to[k])) {
-        const said = run.troubles[e.kind[i]], isOwn = e.node[i] === id;
-        if (said && isOwn && e.t[i] <= s.from[k] && (e.to[i] === was.id || e.kind[i] === 'mn-expired'))
-            ofNode = said;
-        else if (e.node[i] === null && e.from[i] === was.id && e.t[i] <= s.to[before])
-            ofAgent = e.kind[i] === 'agent-recovered' && e.t[i] < s.to[before] ? null : said ?? ofAgent;
-        else if (isOwn && e.t[i] >= s.from[k] && e.to[i] === agent.id && e.kind[i] === 'rehomed')
-            isUnaided = true;
-    }
-    const trouble = ofAgent ?? (isUnaided ? ofNode : null);
-    return trouble ? `${was.name} ${trouble}` : `it came from ${was.name}`;
-}
-
-/* Does decision i explain stay k? It does not if the node ignored it or its attempt failed, if the node found the agent
- * unaided, or if the deciding agent failed in between. */
-function hasLedTo(run, i, k) {
-    const d = run.decisions, e = run.events, s = run.stays;
-    return !eventsBetween(run, d.t[i] + 1, s.to[k]).some(j => {
-        const kind = e.kind[j], isEarlier = e.t[j] < s.from[k], atTarget = e.to[j] === d.target[i];
-        if (e.node[j] === null)
-            return isEarlier && e.from[j] === d.agent[i] && ['agent-failed', 'agent-hung', 'agent-isolated'].includes(kind);
-        return e.node[j] === d.node[i] && (isEarlier
-            ? kind.endsWith('-ignored') || (atTarget && ['refused', 'timeout'].includes(kind))
-            : atTarget && kind === 'rehomed');
-    });
-}
-
-/* " (its load 44 %, here 16 % as reported 0.5 s earlier)". A redirection may rest on projected loads, which the run does
+/* " (its load 44 %, there 16 % as reported 0.5 s earlier)". A redirection may rest on projected loads, which the run does
  * not record. */
 function compared(run, i) {
     const d = run.decisions;
@@ -95,25 +57,20 @@ function compared(run, i) {
         ? [d.own_load[i], d.target_load[i], run.rates ? 'load' : 'queue', ' %']
         : [d.own_count[i], d.target_count[i], 'nodes', ''];
     return here === null || d.age[i] === null || (d.branch[i] === 'first-bu' && own <= here) ? ''
-        : ` (its ${what} ${own}${unit}, here ${here}${unit} as reported ${(d.age[i] / 1000).toFixed(1)} s earlier)`;
+        : ` (its ${what} ${own}${unit}, there ${here}${unit} as reported ${(d.age[i] / 1000).toFixed(1)} s earlier)`;
 }
 
-/* Why the node came to the agent of stay k. The decision may be older than the stay before: the node
- * was on its way. */
-function reason(run, node, k) {
-    const d = run.decisions, s = run.stays, agent = run.agents[s.agent[k]];
-    let before = k - 1;
-    while (before >= s.starts[node] && s.agent[before] === run.agents.length)
-        before--;
-    const first = before < s.starts[node], since = first ? 0 : s.from[before];
-    for (let i = countUpTo(d.t, s.from[k]) - 1; i >= 0 && d.t[i] >= since; i--)
-        if (d.node[i] === run.nodes.id[node] && d.target[i] === agent.id && hasLedTo(run, i, k))
-            return `${run.agents[run.agentOf.get(d.agent[i])].name} sent it here because ${run.branches[d.branch[i]]}` +
-                compared(run, i);
-    if (first)
-        return 'it registered here first';
-    const was = run.agents[s.agent[before]];
-    return was === agent ? 'it was bound to the same agent again' : withoutDecision(run, node, was, before, k);
+/* The decisions and rejections that the run recorded for a node, by time. The page does not infer which of them led to
+ * a change of agent; `explain` does. */
+function ordersAndRejections(data, run, id) {
+    const d = run.decisions, r = run.rejections, most = 20;
+    const name = agent => run.agents[run.agentOf.get(agent)]?.name ?? 'an unknown agent';
+    const rows = table => [...table.node.keys()].filter(i => table.node[i] === id);
+    const order = i => `${name(d.agent[i])} told it to use ${name(d.target[i])} because ${run.branches[d.branch[i]]}`;
+    const all = [...rows(d).map(i => [d.t[i], order(i) + compared(run, i)]),
+                 ...rows(r).map(i => [r.t[i], `${name(r.agent[i])} rejected it at max-bindings`])];
+    const items = all.sort((a, b) => a[0] - b[0]).slice(0, most).map(([t, text]) => ['at ', atTime(data, t), ', ' + text]);
+    return all.length > most ? [...items, `and ${(all.length - most).toLocaleString('en')} more`] : items;
 }
 
 function lossesOf(run, node) {
@@ -161,14 +118,15 @@ function nodeStory(data, run, name) {
     for (let k = s.starts[node]; k < s.starts[node + 1]; k++)
         if (s.agent[k] < run.agents.length)
             stays.push([atTime(data, s.from[k]), ' ', chooser('agent', run.agents[s.agent[k]].name),
-                        ': ' + reason(run, node, k)]);
+                        ', until ', s.to[k] < run.end ? atTime(data, s.to[k]) : 'the end']);
     const u = run.unknown, periods = [...u.node.keys()].filter(i => u.node[i] === run.nodes.id[node]);
     if (periods.length)
         stays.push([`Its agent is unknown in ${plural(periods.length, 'period')} in which its packets could go to several agents, first at `,
                     atTime(data, u.began[periods[0]])]);
     const slow = slowestDownloads(run, run.nodes.id[node]);
     const lost = lossesOf(run, node), all = lost.reduce((sum, l) => sum + l.packets, 0);
-    return [element('h3', {}, 'Its agents'), list(stays.length ? stays : ['it never registered']),
+    return [element('h3', {}, 'Its agents'), list(stays.length ? stays : ['none']),
+            ...listUnder('Orders, and rejections at max-bindings', ordersAndRejections(data, run, run.nodes.id[node])),
             ...listUnder('Its measured outages', outages(data, run, node)),
             element('h3', {}, 'Lost packets: ' + all.toLocaleString('en')),
             list(lost.slice(0, 6).map(l => [
@@ -186,8 +144,10 @@ function failure(data, run, i) {
 
 /* ---- an agent ------------------------------------------------------------------------------------- */
 
-/* What nodes sent through the agent in the ten seconds around t, most first. */
+/* What nodes sent through the agent in the ten seconds around t, most first. It is unknown with route optimisation. */
 function heaviest(run, agent, t) {
+    if (run.bypassed)
+        return [];
     const l = run.loads, {seconds, first, last} = run.loadsAround(t), nodes = [];
     for (let i = first; i < last; i++)
         if (l.agent[i] === agent.id)
@@ -210,35 +170,18 @@ function agentStory(data, run, name, t) {
         return [element('p', {}, 'This run has no such agent.')];
     const i = Math.max(0, run.sampleAt(agent, t)), f = run.failures, nodes = heaviest(run, agent, t);
     const failures = f.agent.flatMap((id, k) => id === agent.id ? [failure(data, run, k)] : []);
-    const absence = run.absenceAt(agent, t);
+    const queue = run.queueAt(agent, t), rejected = run.countRejected(agent, -1, t);
     const served = run.nodesByAgent(Math.min(t, run.end - 1))[run.agents.indexOf(agent)].length;
-    const busy = absence ? ` (${absence})` : agent.capacity ? ` (${Math.round(run.loadAt(agent, t) * 100)} % load)` : '';
+    const busy = agent.capacity || run.absenceAt(agent, t) ? ` (${run.stateText(agent, t)})` : '';
+    const queued = queue ? `${plural(queue.packets, 'packet')} in its queue, ` : '';
     return [
-        element('p', {}, `Now: ${rate(agent.rate[i] ?? 0)}${busy}, ${plural(agent.queue[i] ?? 0, 'packet')} in its ` +
-            `queue, ${plural(served, 'node')}`),
+        element('p', {}, `Now: ${rate(agent.rate[i] ?? 0)}${busy}, ${queued}${plural(served, 'node')}`),
+        ...(rejected ? [element('p', {}, `Rejected at max-bindings so far: ${plural(rejected, 'registration')}`)] : []),
         ...listUnder('Failures', failures),
         ...listUnder('Its heaviest nodes now',
                      nodes.slice(0, 6).map(([bps, node]) => [chooser('node', node), ' ' + rate(bps)])),
         ...listUnder('Overload periods (load over the preceding 10 s)', overloads(data, run, agent)),
     ];
-}
-
-/* "ha2 is the most loaded: one of its 59 nodes, mn51, makes 41 % of its traffic". groups: the nodes of each agent. */
-function drawWhy(run, line, t, groups) {
-    const {rates} = run.trafficAt(t), ranked = run.rankedAgents();
-    const loads = run.agents.map(agent => ranked.includes(agent) ? run.loadAt(agent, t) : -1);
-    const most = loads.indexOf(Math.max(...loads)), nodes = groups[most] ?? [];
-    const heaviest = nodes.reduce((a, b) => rates[b] > rates[a] ? b : a, nodes[0]);
-    const all = nodes.reduce((sum, node) => sum + rates[node], 0), share = all && Math.round(rates[heaviest] / all * 100);
-    const key = [most, heaviest, share, nodes.length].join();
-    if (line.dataset.key === key)               /* a link that is replaced cannot be clicked */
-        return;
-    line.dataset.key = key;
-    const node = () => chooser('node', run.nodes.name[heaviest]), many = plural(nodes.length, 'node');
-    line.replaceChildren(...(share === 0 ? ['\u00a0'] : [chooser('agent', run.agents[most].name), ' is the most loaded: ',
-        ...(nodes.length === 1 ? ['all traffic is from its only node, ', node()]
-            : share < 10 ? [`none of its ${many} accounts for more than ${Math.ceil(rates[heaviest] / all * 100)} % of their traffic`]
-                : [`one of its ${many}, `, node(), `, accounts for ${share} % of their traffic`])]));
 }
 
 /* ---- nothing chosen -------------------------------------------------------------------------------- */
