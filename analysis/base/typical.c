@@ -4,7 +4,6 @@
 
 #include "analysis/base/choice.h"
 #include "analysis/base/format.h"
-#include "analysis/base/metrics.h"
 
 char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
 {
@@ -29,57 +28,59 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
 #define WORLD \
     "(SELECT coalesce(group_concat(key || value), '') FROM (SELECT key, value FROM sweep_point p" \
     " WHERE p.run_id = run.run_id AND key NOT GLOB 'policy.*' ORDER BY key))"
-#define OF_BASELINE(metric) \
-    "(SELECT value FROM metric WHERE run_id = base.run_id AND node_id IS NULL AND name = '" \
-    metric "')"
 
-/* SQL: the replications of run ?1 that most policies have, best first. Arguments: the peers,
- * twice. */
+/* SQL: the replications of run ?1 that most policies have, the most typical first. Arguments: the
+ * peers, twice.
+ *
+ * A `variant` is a policy with its settings. The distance of a replication is the sum of its
+ * squared deviations from the means, in units of the variance. It is rounded, so that ties do not
+ * depend on the order of additions. A difference is `clear` if its mean exceeds about two standard
+ * errors. */
 #define REPLICATIONS \
     "WITH me AS (SELECT policy, config_sha256, seed, code_version, " WORLD " AS world FROM run" \
     "  WHERE run_id = ?1)," \
     " own AS (SELECT max(run_id) AS run_id, replication FROM run JOIN me USING (policy," \
     "  config_sha256, seed, code_version) WHERE run_id IN (%s) GROUP BY replication)," \
-    " near AS (SELECT run_id, run.policy, run.config_sha256, replication FROM run JOIN me" \
-    "  USING (seed) WHERE run_id IN (%s) AND " WORLD " = me.world" \
-    "  AND replication IN (SELECT replication FROM own))," \
-    " first AS (SELECT policy, config_sha256, min(run_id) FROM near)," \
-    " base AS (SELECT min(run_id) AS run_id, replication FROM near JOIN first USING (policy," \
-    "  config_sha256) GROUP BY replication)," \
-    " shared AS (SELECT replication, count(DISTINCT policy) AS n FROM near GROUP BY 1)" \
-    " SELECT own.run_id, replication, first.policy, " OF_BASELINE("loss_ratio") \
-    " FROM own JOIN shared USING (replication) LEFT JOIN base USING (replication) JOIN first" \
-    " WHERE n = (SELECT max(n) FROM shared) ORDER BY 4, " OF_BASELINE("delay_p99") ", 2"
+    " near AS (SELECT max(run_id) AS run_id, run.policy, replication," \
+    "  run.policy || ' ' || run.config_sha256 AS variant FROM run JOIN me USING (seed)" \
+    "  WHERE run_id IN (%s) AND " WORLD " = me.world" \
+    "  AND replication IN (SELECT replication FROM own) GROUP BY variant, replication)," \
+    " shared AS (SELECT replication, count(DISTINCT policy) AS n FROM near GROUP BY 1)," \
+    " common AS (SELECT replication FROM shared WHERE n = (SELECT max(n) FROM shared))," \
+    " deviation AS MATERIALIZED (SELECT variant, replication, name, value," \
+    "  value - avg(value) OVER (PARTITION BY variant, name) AS d FROM near" \
+    "  JOIN common USING (replication) CROSS JOIN metric m ON m.run_id = near.run_id" \
+    "  WHERE node_id IS NULL AND name IN ('loss_ratio', 'overloaded_share', 'delay_p99'))," \
+    " scaled AS (SELECT replication," \
+    "  d * d / (avg(d * d) OVER (PARTITION BY variant, name) + 1e-18) AS square FROM deviation)," \
+    " distance AS (SELECT replication, round(total(square), 6) AS far FROM scaled GROUP BY 1)," \
+    " pair AS (SELECT replication, a.variant || ' ' || b.variant AS two, a.value - b.value AS x" \
+    "  FROM deviation a JOIN deviation b USING (replication, name)" \
+    "  WHERE name = 'loss_ratio' AND a.variant < b.variant)," \
+    " clear AS (SELECT two, avg(x) AS mean FROM pair GROUP BY 1" \
+    "  HAVING (count(x) + 3) * avg(x) * avg(x) > 4 * avg(x * x))," \
+    " reversed AS (SELECT replication, total(x * mean < 0) AS pairs FROM pair" \
+    "  JOIN clear USING (two) GROUP BY 1)" \
+    " SELECT own.run_id, replication, count(*) OVER () FROM own JOIN common USING (replication)" \
+    " LEFT JOIN distance USING (replication) LEFT JOIN reversed USING (replication)" \
+    " ORDER BY coalesce(pairs, 0), far NULLS LAST, replication"
 
 analysis_typical analysis_typical_of(analysis_results *r, const char *peers, int64_t run_id)
 {
-    g_autoptr(GArray) all = g_array_new(FALSE, FALSE, sizeof(analysis_typical));
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, REPLICATIONS, peers, peers);
-    while (analysis_row(r, s)) {
-        analysis_typical row = {.run_id = sqlite3_column_int64(s, 0),
-                                .replication = sqlite3_column_int64(s, 1),
-                                .baseline = analysis_column(s, 2),
-                                .loss = sqlite3_column_double(s, 3)};
-        g_array_append_val(all, row);
-    }
-    if (all->len == 0)          /* the file is damaged */
-        return (analysis_typical){.run_id = run_id, .baseline = ""};
-    analysis_typical median = g_array_index(all, analysis_typical, (all->len - 1) / 2);
-    median.of = all->len;
-    median.least = g_array_index(all, analysis_typical, 0).loss;
-    median.most = g_array_index(all, analysis_typical, all->len - 1).loss;
-    return median;
+    if (!analysis_row(r, s))    /* the file is damaged */
+        return (analysis_typical){.run_id = run_id};
+    return (analysis_typical){.run_id = sqlite3_column_int64(s, 0),
+                              .replication = sqlite3_column_int64(s, 1),
+                              .of = (guint)sqlite3_column_int(s, 2)};
 }
 
 const char *analysis_typical_words(const analysis_typical *t)
 {
-    if (t->of == 1)
+    if (t->of <= 1)
         return "the only one that all policies have";
-    if (t->least == t->most)
-        return analysis_print("the median of %u by the delay of %s, whose loss is the same in all",
-                              t->of, t->baseline);
-    return analysis_print("the median of %u by the loss of %s (%s, in a range of %s to %s)", t->of,
-                          t->baseline, analysis_value_text(ANALYSIS_SHARE, t->loss),
-                          analysis_value_text(ANALYSIS_SHARE, t->least),
-                          analysis_value_text(ANALYSIS_SHARE, t->most));
+    if (t->of == 2)             /* both are equally far from their mean */
+        return "one of 2";
+    return analysis_print("the most typical of %u in each policy's loss, overload and delay",
+                          t->of);
 }

@@ -27,6 +27,7 @@ typedef struct agents {
     bool *named;                /* drawn with a name; others are grey lines, or have no lane */
     GArray *order;              /* indexes of agents in the order of drawing, grey lines first */
     int n_named;
+    double highest;             /* upper bound of the values that are drawn */
 } agents;
 
 enum { PANEL_GAP = 14 };        /* pixels between a panel and the next heading */
@@ -47,7 +48,10 @@ int analysis_time_put_samples(analysis_plot *p, const series *s, const agents *a
 
 /* ---- figure_time_lanes.c ------------------------------------------------------------------ */
 
-void analysis_time_begin_lanes(analysis_plot *p, const series *s, const agents *a);
+/* Draw the legend, and remove the samples that are known to misrepresent a queue. */
+void analysis_time_begin_lanes(analysis_plot *p, const agents *a);
+/* The longest queue after the warm-up, as these runs ("1, 2") measured it; 0 if they did not. */
+double analysis_time_peak(analysis_plot *p, const char *ids);
 /* Draw the lanes of group g at p->top, and raise *most to their largest value. */
 void analysis_time_put_lanes(analysis_plot *p, const series *s, agents *a, guint g, double *most);
 /* The only tic of a lane: a round number up to `most`. */

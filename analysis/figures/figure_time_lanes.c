@@ -5,10 +5,14 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
+#include "analysis/figures/drain.h"
 #include "analysis/figures/figure_time.h"
 #include "analysis/figures/overflow_marks.h"
 
 enum { LANES_HEIGHT = 144, LANE_LEAST = 17, LANE_MOST = 56, LANE_GAP = 5, NAME_GAP = 10 };
+
+#define AREA "lc rgb '#8fbfdd'"
+#define PEAK "lines lw 1.3 dt (6,4) lc rgb '#d55e00'"
 
 /* A single lane is as high as two, because the label of the y axis needs that length. */
 static int lane_step(const agents *a)
@@ -41,11 +45,26 @@ static double lane_pixel(const analysis_plot *p, const series *s, double t_s)
            (s->to_s - s->from_s);
 }
 
+/* Does the queue stay below a label between two pixels of its lane? */
+static bool is_free_of_queue(const analysis_plot *p, const series *s, const agents *a,
+                             const analysis_agent_samples *agent, double from, double to)
+{
+    bool is_high = false;       /* a sample holds until the next one */
+    ANALYSIS_EACH_IN(const analysis_load_sample, sample, agent->samples) {
+        const double at = lane_pixel(p, s, sample->t_s);
+        if (at >= to || (is_high && at > from))
+            break;
+        is_high = (double)sample->queue_packets > a->highest / 4;
+    }
+    return !is_high;
+}
+
 /* Say why an agent is absent: on its bar, or beside a bar that is too short, where the label must
- * keep clear of other bars. Without room, the caption gives the reason. *taken: the pixel up to
- * which earlier bars and labels reach, or -INFINITY. */
-static void label_absence(analysis_plot *p, const series *s, const analysis_agent_samples *agent,
-                          const analysis_absence *away, double *taken)
+ * keep clear of other bars and of the queue. Without room, the caption gives the reason. *taken:
+ * the pixel up to which earlier bars and labels reach, or -INFINITY. */
+static void label_absence(analysis_plot *p, const series *s, const agents *a,
+                          const analysis_agent_samples *agent, const analysis_absence *away,
+                          double *taken)
 {
     const char *words = absence_words(agent, away);
     const double width = analysis_plot_text_width(p, words, ANALYSIS_SMALL_FONT) + WORDS_GAP;
@@ -54,9 +73,12 @@ static void label_absence(analysis_plot *p, const series *s, const analysis_agen
     ANALYSIS_EACH_IN(const analysis_absence, other, agent->absences)
         if (other->from_s >= away->to_s && other->from_s < s->to_s)
             free_to = fmin(free_to, lane_pixel(p, s, other->from_s) - BAR_GAP);
+    const bool fits_after = to + width <= free_to &&
+                            is_free_of_queue(p, s, a, agent, to, to + width);
+    const bool fits_before = from - width >= fmax(*taken + BAR_GAP, 0) &&
+                             is_free_of_queue(p, s, a, agent, from - width, from);
     const double begin = to - from > width ? (from + to - width) / 2
-                       : to + width <= free_to ? to
-                       : from - width >= fmax(*taken + BAR_GAP, 0) ? from - width : NAN;
+                       : fits_after ? to : fits_before ? from - width : NAN;
     if (isnan(begin)) {
         analysis_plot_warn(p, "The bar of %s that begins %.6g s into the run means: %s",
                            agent->name, away->from_s, words);
@@ -68,26 +90,59 @@ static void label_absence(analysis_plot *p, const series *s, const analysis_agen
                                              lane_pixel(p, s, s->to_s));
 }
 
-/* Draw a bar through the lane while the agent is out of service. Of consecutive bars with the same
- * reason, such as "failed", only the first is labelled. Returns the number of bars. */
-static int mark_absences(analysis_plot *p, const series *s, const analysis_agent_samples *agent)
+/* Draw a bar through the lane while the agent is out of service; a drain is not part of it. Of
+ * consecutive bars with the same reason, such as "failed", only the first is labelled. Returns the
+ * number of bars. */
+static int mark_absences(analysis_plot *p, const series *s, const agents *a,
+                         const analysis_agent_samples *agent)
 {
     int n = 0;
     double taken = -INFINITY;
     const char *said = "";
     ANALYSIS_EACH_IN(const analysis_absence, whole, agent->absences) {
-        analysis_absence away = {fmax(whole->from_s, s->from_s), fmin(whole->to_s, s->to_s),
-                                 whole->failed, whole->drains};
+        analysis_absence away = {fmax(analysis_drained_s(agent, whole), s->from_s),
+                                 fmin(whole->to_s, s->to_s), whole->failed, whole->drains};
         if (away.to_s <= away.from_s || n == MOST_ABSENCES)
             continue;
         if (strcmp(absence_words(agent, &away), said) != 0)
-            label_absence(p, s, agent, &away, &taken);
+            label_absence(p, s, a, agent, &away, &taken);
         said = absence_words(agent, &away);
         taken = fmax(taken, lane_pixel(p, s, away.to_s));
         analysis_plot_add(p, "set arrow %d from %.10g, graph 0.5 to %.10g, graph 0.5 nohead lw 3 "
                           "lc rgb '#000000'", FIRST_TAG + n++, away.from_s, away.to_s);
     }
     return n;
+}
+
+double analysis_time_peak(analysis_plot *p, const char *ids)
+{
+    return fmax(0, analysis_number(p->results, "SELECT max(value) FROM metric WHERE run_id IN (%s)"
+                                               " AND name = 'peak_queue_packets'", ids));
+}
+
+/* The plot element for the line at an agent's measured peak, or "". The line begins after the
+ * warm-up, as the measurement does. */
+static const char *peak_line(analysis_plot *p, int64_t run_id, const analysis_agent_samples *agent,
+                             double *most)
+{
+    const double peak = analysis_number(p->results,
+        "SELECT max(value) FROM metric WHERE run_id = %" G_GINT64_FORMAT " AND node_id = %"
+        G_GINT64_FORMAT " AND name = 'peak_queue_packets'", run_id, agent->id);
+    if (!(peak > 0))
+        return "";
+    *most = fmax(*most, peak);
+    return analysis_print(", x < %.10g ? NaN : %.1f with " PEAK,
+                          analysis_warm_up_s(p->results, run_id), peak);
+}
+
+static void put_peak_heading(analysis_plot *p, int64_t run_id)
+{
+    g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
+    const double peak = analysis_time_peak(p, id);
+    if (peak > 0)
+        analysis_plot_heading(p, analysis_print("peak queue of the run: %s packet%s",
+                                                analysis_format_count(peak), peak == 1 ? "" : "s"),
+                              ANALYSIS_SMALL_FONT);
 }
 
 static void put_lane(analysis_plot *p, const series *s, const agents *a, guint g, guint i,
@@ -104,12 +159,12 @@ static void put_lane(analysis_plot *p, const series *s, const agents *a, guint g
         return;
     }
     const analysis_agent_samples *agent = analysis_time_agent(a, g, i);
-    int bars = mark_absences(p, s, agent);
+    int bars = mark_absences(p, s, a, agent);
     const int overflows = analysis_plot_mark_overflows(p, a->panels[g].run_id, agent, s->from_s,
                                                        s->to_s);
-    analysis_plot_add(p, "plot %s index %d with filledcurves x1 lc rgb '#8fbfdd', "
-                      "%s index %d with lines lw 1.2 lc rgb '#00507d'", p->file, p->blocks - 1,
-                      p->file, p->blocks - 1);
+    analysis_plot_add(p, "plot %s index %d with filledcurves x1 " AREA ", "
+                      "%s index %d with lines lw 1.2 lc rgb '#00507d'%s", p->file, p->blocks - 1,
+                      p->file, p->blocks - 1, peak_line(p, a->panels[g].run_id, agent, most));
     analysis_plot_unmark_overflows(p, overflows);
     if (bars > 0)
         analysis_plot_add(p, "unset for [tag = %d:%d] arrow tag", FIRST_TAG, FIRST_TAG + bars - 1);
@@ -120,6 +175,7 @@ void analysis_time_put_lanes(analysis_plot *p, const series *s, agents *a, guint
     const int step = lane_step(a), right = p->width - ANALYSIS_MARGIN - name_room(p, a) - NAME_GAP;
     int lane = 0;
     analysis_plot_heading(p, p->labels[g], ANALYSIS_LARGE_FONT);
+    put_peak_heading(p, a->panels[g].run_id);
     const int top = p->top + ANALYSIS_HEADING_GAP;
     analysis_plot_y_label(p, s->label, top, step * a->n_named);
     analysis_time_choose_agents(p, s, a, g, 1);
@@ -149,12 +205,70 @@ double analysis_time_lane_tic(double most)
     return most;
 }
 
-void analysis_time_begin_lanes(analysis_plot *p, const series *s, const agents *a)
+/* The queue length above 0 that the samples after from_s show most often. *share: the fraction
+ * of these samples that show it, or 0 if they are too few to be a pattern. */
+static int64_t commonest_queue(const analysis_agent_samples *agent, double from_s, double *share)
 {
-    if ((guint)a->n_named < a->names->len)
-        analysis_plot_note(p, "Each panel shows %d of %u agents: %sthose with the longest mean "
-                              "queues in its run", a->n_named, a->names->len,
-                           s->around ? "those that fail, and " : "");
+    enum { LEAST_SAMPLES = 8 };
+    g_autoptr(GHashTable) counts = g_hash_table_new(g_int64_hash, g_int64_equal);
+    int64_t commonest = 0;
+    int most = 0, all = 0;
+    ANALYSIS_EACH_IN(analysis_load_sample, sample, agent->samples) {
+        if (sample->t_s <= from_s)
+            continue;
+        const int n = GPOINTER_TO_INT(g_hash_table_lookup(counts, &sample->queue_packets)) + 1;
+        g_hash_table_insert(counts, &sample->queue_packets, GINT_TO_POINTER(n));
+        all++;
+        if (sample->queue_packets > 0 && n > most) {
+            most = n;
+            commonest = sample->queue_packets;
+        }
+    }
+    *share = most >= LEAST_SAMPLES ? (double)most / all : 0;
+    return commonest;
+}
+
+/* Samples that coincide with periodic packets look like a standing queue. They are removed if they
+ * are frequent and visible, and if they alone would exceed the mean that the run has measured. */
+static void remove_aliases(analysis_plot *p, const agents *a, int64_t run_id,
+                           const analysis_agent_samples *agent)
+{
+    double share;
+    const int64_t alias = commonest_queue(agent, analysis_warm_up_s(p->results, run_id), &share);
+    if (share <= 0.2 || (double)alias < 0.05 * a->highest ||
+        !analysis_any(p->results, "SELECT 1 FROM metric WHERE run_id = %" G_GINT64_FORMAT
+                      " AND node_id = %" G_GINT64_FORMAT " AND name = 'queue_mean_packets'"
+                      " AND 1.5 * value < %g", run_id, agent->id, share * (double)alias))
+        return;
+    ANALYSIS_EACH_IN(analysis_load_sample, sample, agent->samples)
+        if (sample->queue_packets == alias)
+            sample->queue_packets = 0;
+    analysis_plot_warn(p, "Samples that only coincide with periodic packets are drawn as 0");
+}
+
+static void put_lanes_legend(analysis_plot *p)
+{
+    g_autofree char *runs = analysis_plot_run_ids(p);
+    char *labels[3] = {(char *)"samples"};
+    const char *styles[3] = {"lines lw 9 " AREA};
+    int n = 1;
+    if (analysis_time_peak(p, runs) > 0) {
+        labels[n] = (char *)"measured peak";
+        styles[n++] = PEAK;
+    }
+    if (analysis_plot_has_overflows(p, runs)) {
+        labels[n] = (char *)"overflow";
+        styles[n++] = "lines lw 5 lc rgb '" ANALYSIS_OVERFLOW_COLOUR "'";
+    }
+    analysis_plot_legend_panel(p, labels, styles, n);
+}
+
+void analysis_time_begin_lanes(analysis_plot *p, const agents *a)
+{
+    for (guint g = 0; g < p->shown; g++)
+        ANALYSIS_EACH(const analysis_agent_samples, agent, a->panels[g].sampled)
+            remove_aliases(p, a, a->panels[g].run_id, agent);
+    put_lanes_legend(p);
     analysis_plot_add(p, "unset key; set xtics scale 0.4; set ytics (TIC) font SMALL");
     analysis_plot_add(p, "set style textbox opaque noborder margins 0.5,0.1");
 }

@@ -10,7 +10,7 @@ typedef enum mark {
     MARK_UNBOUND = 0,           /* its agent has lost its binding */
     MARK_BOUND = 1,             /* it has registered with an agent */
     MARK_AGENT_DOWN = 2,        /* some agent has crashed, hangs or is isolated */
-    MARK_AGENT_DRAINS = 3,      /* some agent has begun a graceful shutdown */
+    MARK_AGENT_DRAINS = 3,      /* some agent may have finished the drain of a graceful shutdown */
     MARK_AGENT_BACK = 4,
     MARK_EXPIRED = 5,           /* its binding has expired, or may do so after a rejection */
     MARK_OUTAGE = 6,            /* an outage has begun, in one direction */
@@ -28,9 +28,11 @@ typedef enum mark {
 #define MARKS \
     "WITH mine AS (SELECT run_id, node_id AS mn_id, name FROM node WHERE run_id = ?1" \
     "  AND name IN (%s))," \
+    " stop AS MATERIALIZED (SELECT node_id, iif(kind = 'leave', 3, 2) AS mark," \
+    "  coalesce(iif(kind = 'leave', " LAST_SERVING ", NULL), began_ns) AS ns FROM failure f" \
+    "  WHERE run_id = ?1)," \
     " marks(mn_id, ns, mark, agent) AS (%s" \
-    "  UNION ALL SELECT mn_id, began_ns, iif(kind = 'leave', 3, 2), node_id" \
-    "   FROM failure JOIN mine USING (run_id)" \
+    "  UNION ALL SELECT mn_id, ns, mark, node_id FROM stop JOIN mine" \
     "  UNION ALL SELECT mn_id, ended_ns, 4, node_id FROM failure JOIN mine USING (run_id)" \
     "  UNION ALL SELECT mn_id, began_ns, 12, NULL FROM outage WHERE " OF_MINE \
     "  UNION ALL SELECT mn_id, ended_ns, 13, NULL FROM outage WHERE " OF_MINE \
@@ -38,6 +40,10 @@ typedef enum mark {
     " SELECT m.name, ns / 1e9, mark, (SELECT name FROM node WHERE run_id = ?1" \
     "  AND node_id = agent) FROM marks JOIN mine m USING (mn_id) WHERE ns IS NOT NULL" \
     " ORDER BY ns, mark"
+/* An agent that drains serves its nodes at least until the last sample in which it has some. */
+#define LAST_SERVING \
+    "(SELECT max(t_ns) FROM ha_sample s WHERE s.run_id = ?1 AND s.node_id = f.node_id" \
+    " AND t_ns > began_ns AND t_ns < coalesce(ended_ns, 9e18) AND mn_count > 0)"
 #define OF_MINE "run_id = ?1 AND mn_id IN (SELECT mn_id FROM mine)"
 /* A service without duration is left out, since its end would be sorted before its beginning. */
 #define SERVICES " FROM node_service WHERE " OF_MINE " AND ended_ns IS NOT began_ns"
@@ -165,6 +171,13 @@ static void remember_mark(followed_node *n, mark what, bool own)
     n->interruptions += (what == MARK_INTERRUPTED) - (what == MARK_RESUMED);
 }
 
+/* An agent that hands a node over in a drain has served it up to then. */
+static void confirm_drain(followed_node *n, mark what, bool own)
+{
+    if (own && what == MARK_RELEASED && n->drains && !n->released && n->state == PERHAPS_SERVED)
+        n->state = SERVED;
+}
+
 /* With a history, a node keeps its binding until a MARK_UNBOUND. Without one, no event tells when a
  * node registers again with the same agent, so only the end of an outage proves that. During a
  * shutdown it proves nothing, since the packet that ends the outage may wait for the restart. */
@@ -173,6 +186,7 @@ static void apply_mark(followed_node *n, double t_s, mark what, const char *agen
     const bool own = agent && agent == n->agent;
     const bool doubtful = what == MARK_EXPIRED ||
                           (own && (what == MARK_AGENT_DRAINS || what == MARK_RELEASED));
+    confirm_drain(n, what, own);
     if (what == MARK_BOUND || what == MARK_UNBOUND) {
         enter_state(n, t_s, what == MARK_BOUND ? SERVED : NOT_SERVED);
         n->agent = agent;

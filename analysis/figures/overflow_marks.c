@@ -13,15 +13,21 @@ enum { FIRST_OBJECT = 1000, STEPS = 800 };
 static void put_overflow_mark(analysis_plot *p, int index, double from_s, double to_s)
 {
     analysis_plot_add(p, "set object %d rectangle from %.10g, graph 0 to %.10g, graph 0.14 front "
-                      "fc rgb '#d00000' fs solid noborder", FIRST_OBJECT + index, from_s, to_s);
+                      "fc rgb '" ANALYSIS_OVERFLOW_COLOUR "' fs solid noborder",
+                      FIRST_OBJECT + index, from_s, to_s);
+}
+
+bool analysis_plot_has_overflows(analysis_plot *p, const char *ids)
+{
+    return analysis_has_table(p->results, "queue_drop") &&
+           analysis_any(p->results, "SELECT 1 FROM queue_drop WHERE run_id IN (%s)", ids);
 }
 
 int analysis_plot_mark_overflows(analysis_plot *p, int64_t run_id,
                                  const analysis_agent_samples *agent, double from_s, double to_s)
 {
-    if (!analysis_has_table(p->results, "queue_drop") ||
-        !analysis_any(p->results, "SELECT 1 FROM queue_drop WHERE run_id = %" G_GINT64_FORMAT,
-                      run_id))
+    g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
+    if (!analysis_plot_has_overflows(p, id))
         return 0;
     const double least_s = (to_s - from_s) / STEPS;
     double sampled_s = 0, began_s = NAN, ended_s = NAN;
@@ -41,8 +47,6 @@ int analysis_plot_mark_overflows(analysis_plot *p, int64_t run_id,
     if (isnan(began_s))
         return 0;
     put_overflow_mark(p, marks++, began_s, ended_s);
-    analysis_plot_note(p, "Red marks the sampling intervals in which the full queue dropped at "
-                          "least one data packet");
     return marks;
 }
 

@@ -8,8 +8,12 @@
 #include "analysis/base/samples.h"
 #include "analysis/figures/plot_draw.h"
 
-/* Adds the marks between two times to the next panel, and explains them in the caption. Runs of
- * releases that only estimate these times get none. Returns the number of marks. */
+#define ANALYSIS_OVERFLOW_COLOUR "#d00000"
+
+/* Has one of these runs ("1, 2") recorded an overflow? */
+bool analysis_plot_has_overflows(analysis_plot *plot, const char *ids);
+/* Adds the marks between two times to the next panel. Runs of releases that only estimate these
+ * times get none. Returns the number of marks. */
 int analysis_plot_mark_overflows(analysis_plot *plot, int64_t run_id,
                                  const analysis_agent_samples *agent, double from_s, double to_s);
 /* Removes that number of marks again, after the panel is drawn. */

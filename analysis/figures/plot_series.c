@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
+#include "analysis/base/metrics.h"
 #include "analysis/base/typical.h"
 #include "analysis/figures/plot_draw.h"
 
@@ -175,18 +176,32 @@ static void tell_replications(analysis_plot *p, const GArray *chosen)
         analysis_plot_note(p, "Replication %s is shown, %s; --runs selects another", list->str,
                            analysis_typical_words(first));
     else
-        analysis_plot_note(p, "Each point shows its median replication by the loss of %s: %s; "
-                              "--runs selects others", first->baseline, list->str);
+        analysis_plot_note(p, "Each point shows its most typical replication: %s; "
+                              "--runs selects others", list->str);
 }
 
-/* Make a label tell the loss of the run that is drawn, instead of the mean of its group. */
+/* Make a label tell the loss of the run that is drawn, because a picture of one run rarely shows
+ * it. The mean of the group follows if it differs by more than a tenth. */
 static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id)
 {
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
     const char *plain = p->subject->labels[analysis_plot_series(p, g)->index];
     if (p->labels[g] == plain)      /* see analysis_plot_plain_labels */
         return;
-    p->labels[g] = (char *)analysis_subject_legend(p->subject, plain, &(analysis_runs){.ids = id});
+    const analysis_runs run = {.ids = id};
+    const double lost = analysis_metric(p->results, &run, "loss_ratio").mean;
+    const analysis_sample all = analysis_metric(p->results, analysis_plot_group(p, g),
+                                                "loss_ratio");
+    const char *label = plain;
+    if (lost >= ANALYSIS_LEAST_LOSS || all.mean >= ANALYSIS_LEAST_LOSS) {
+        label = analysis_print("%s, %.*f %% lost", label, lost < 0.0995, 100 * lost);
+        if (fabs(lost - all.mean) > 0.1 * all.mean + ANALYSIS_LEAST_LOSS / 2)
+            label = analysis_print("%s (mean of %zu runs: %.*f %%)", label, all.n,
+                                   all.mean < 0.0995, 100 * all.mean);
+    }
+    analysis_subject without_loss = *p->subject;
+    without_loss.is_lossy = false;
+    p->labels[g] = (char *)analysis_subject_legend(&without_loss, label, &run);
 }
 
 static void choose_replications(analysis_plot *p)

@@ -391,7 +391,7 @@ Test(analysis_conclusions, older_runs_do_not_pass_off_what_they_lack)
 
 /* ---- subsets ------------------------------------------------------------------------------ */
 
-/* ha31 to ha39 are overloaded in the median replication, ha0 to ha8 in another. */
+/* ha31 to ha39 are overloaded in the typical replication, ha0 to ha8 in another. */
 Test(analysis_conclusions, of_forty_agents_the_most_loaded_of_the_run_drawn_are_shown)
 {
     for (int i = 1; i <= 3; i++)
@@ -404,7 +404,8 @@ Test(analysis_conclusions, of_forty_agents_the_most_loaded_of_the_run_drawn_are_
     }
     OMITS(queue->script, "'ha[0-8]'");
     OMITS(nodes->script, "'ha[0-8]'");
-    SAYS(queue->caption, "Replication 3 is shown.*16 of 40 agents");
+    SAYS(queue->caption, "Replication 3 is shown");
+    SAYS(queue->script, "16 of 40 agents");
     g_autoptr(analysis_drawing) d = figure("load-distribution");
     PLOTS(d, 0, 0, MEAN, 118);
     PLOTS(d, 0, 39, MEAN, 40);
@@ -448,7 +449,7 @@ Test(analysis_conclusions, a_time_that_is_a_lower_bound_is_marked)
     SAYS(d->script, "downloads unfinished: 20.0 %");
 }
 
-Test(analysis_conclusions, figures_over_time_show_the_median_replication_and_the_warm_up)
+Test(analysis_conclusions, figures_over_time_show_a_typical_replication_and_the_warm_up)
 {
     put_twenty();
     change_file("INSERT INTO node SELECT run_id, 1000, 'mobile-node', 'mn0', NULL FROM run;"
@@ -460,16 +461,16 @@ Test(analysis_conclusions, figures_over_time_show_the_median_replication_and_the
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
         g_autoptr(analysis_drawing) all = figure(names[i]);
         g_autoptr(analysis_drawing) one = figure_with(names[i], NULL, "fair");
-        SAYS(all->caption, "Replication 10 is shown, the median of 20 by the loss of static-dhaad");
-        SAYS(one->caption, "Replication 10 is shown, the median of 20 by the loss of static-dhaad");
+        SAYS(all->caption, "Replication 10 is shown, the most typical of 20");
+        SAYS(one->caption, "Replication 10 is shown, the most typical of 20");
         SAYS(all->script, "rectangle from graph 0, graph 0 to first 20,");
         SAYS(all->script, "shaded: warm-up");
     }
     g_autoptr(analysis_drawing) moves = figure("moves"), other = figure_with("moves", "17", NULL);
+    PLOTS(moves, 0, 0, 0, 10);
     PLOTS(moves, 1, 0, 0, 10);
-    PLOTS(moves, 3, 0, 0, 10);
-    SAYS(moves->script, "by count: 1 \\(1 in the warm-up\\)");
-    PLOTS(other, 1, 0, 0, 17);
+    SAYS(moves->script, "by count: none \\(warm-up: 1 to reassign\\)");
+    PLOTS(other, 0, 0, 0, 17);
     g_autoptr(analysis_drawing) age = figure("information-age");
     SAYS(age->caption, "decisions of 20 replications are pooled");
 }
