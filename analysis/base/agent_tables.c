@@ -23,8 +23,11 @@ typedef struct agent_line {
 
 /* The distribution of each column, by rank or by name. */
 typedef struct agent_view {
+    analysis_results *results;
+    analysis_runs *const *columns;
     guint n;                    /* columns */
     bool by_name;
+    bool is_period;             /* it covers a part of the time, and omits unfilled ranks */
     bool brief;                 /* omit the headings of pools, and the shares of time of a line */
     GPtrArray *distributions, *lines;
     guint pools;                /* number of different pools */
@@ -39,11 +42,12 @@ static const char *pool_words(const analysis_pool *pool)
                           pool->size, pool->capacity_text);
 }
 
-static const char *rank_words(const analysis_pool *pool, guint rank)
+static const char *rank_words(const analysis_pool *pool, guint rank, bool is_period)
 {
     static const char *const endings[] = {"th", "st", "nd", "rd"};
     guint number = rank + 1, last = number / 10 % 10 == 1 || number % 10 > 3 ? 0 : number % 10;
-    return pool->size == 1 ? pool->name : rank == 0 ? "highest" : number == pool->size ? "lowest"
+    const bool is_last = number == pool->size || (is_period && pool->ranks[number].in_service == 0);
+    return pool->size == 1 ? pool->name : rank == 0 ? "highest" : is_last ? "lowest"
                            : analysis_print("%u%s", number, endings[last]);
 }
 
@@ -65,7 +69,9 @@ static void add_pool_lines(agent_view *v, GHashTable *known, guint column, const
 {
     const char *words = v->by_name ? NULL : pool_words(pool);
     for (guint k = 0; k < pool->size; k++) {
-        const char *label = rank_words(pool, k);
+        if (v->is_period && pool->ranks[k].in_service == 0)
+            continue;
+        const char *label = rank_words(pool, k, v->is_period);
         bool limited = pool->capacity_bps > 0;
         char *key = g_strdup_printf("%s\n%d\n%s", label, limited, words ? words : "");
         agent_line *line = g_hash_table_lookup(known, key);
@@ -82,19 +88,35 @@ static void add_pool_lines(agent_view *v, GHashTable *known, guint column, const
     }
 }
 
-static agent_view view_of(analysis_results *r, analysis_runs *const *columns, guint n, bool by_name)
+static agent_view view_during(analysis_results *r, analysis_runs *const *columns, guint n,
+                              bool by_name, analysis_service_period period)
 {
-    agent_view v = {.n = n, .by_name = by_name, .lines = g_ptr_array_new_with_free_func(g_free)};
+    agent_view v = {.results = r, .columns = columns, .n = n, .by_name = by_name,
+                    .is_period = period != ANALYSIS_WHOLE_TIME,
+                    .lines = g_ptr_array_new_with_free_func(g_free)};
     v.distributions = g_ptr_array_new_with_free_func((GDestroyNotify)analysis_distribution_free);
     g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (guint i = 0; i < n; i++) {
-        analysis_distribution *d = analysis_distribution_of(r, columns[i], by_name);
+        analysis_distribution *d = analysis_distribution_during(r, columns[i], by_name, period);
         g_ptr_array_add(v.distributions, d);
         v.window_s = fmax(v.window_s, d->window_s);
         ANALYSIS_EACH(const analysis_pool, pool, d->pools)
             add_pool_lines(&v, known, i, d->pools, pool);
     }
     return v;
+}
+
+static agent_view view_of(analysis_results *r, analysis_runs *const *columns, guint n, bool by_name)
+{
+    return view_during(r, columns, n, by_name, ANALYSIS_WHOLE_TIME);
+}
+
+static bool has_absences(const agent_view *v)
+{
+    ANALYSIS_EACH(const analysis_distribution, d, v->distributions)
+        if (d->incomplete > 0)
+            return true;
+    return false;
 }
 
 static void view_clear(agent_view *v)
@@ -216,9 +238,7 @@ static void add_line_rows(const agent_view *v, const agent_line *line, analysis_
     }
     const char **label = &g_array_index(rows, analysis_table_row, rows->len - 1).label;
     if (v->brief && has_pools)
-        *label = analysis_print("%s%s%s", line->label, partly ? "*" : "", line->mark);
-    else if (v->brief && partly)
-        *label = analysis_print("%s, if in service", line->label);
+        *label = analysis_print("%s%s", line->label, line->mark);
     else if (partly && (load || q == ANALYSIS_RANKED_NODES))
         add_time_row(rows, "time in service", true, in_service, v->n);
 }
@@ -227,19 +247,18 @@ static void add_line_rows(const agent_view *v, const agent_line *line, analysis_
 static void add_summary_rows(const agent_view *v, GArray *rows)
 {
     g_autofree double *overloaded = g_new(double, v->n), *incomplete = g_new(double, v->n);
-    bool limits = false, measured = false, absences = false;
+    bool limits = false, measured = false;
     for (guint i = 0; i < v->n; i++) {
         const analysis_distribution *d = v->distributions->pdata[i];
         overloaded[i] = d->overloaded;
         incomplete[i] = d->incomplete;
         measured = measured || !isnan(d->overloaded);
-        absences = absences || d->incomplete > 0;
     }
     ANALYSIS_EACH(const agent_line, line, v->lines)
         limits = limits || line->limited;
     if (limits && measured && !v->brief)
         add_time_row(rows, "time any is overloaded", false, overloaded, v->n);
-    if (absences)
+    if (has_absences(v))
         add_time_row(rows, "time any is out of service", false, incomplete, v->n);
 }
 
@@ -257,23 +276,13 @@ static const char *agent_heading(const agent_view *v, analysis_ranked q, bool bi
     if (v->by_name)
         return analysis_print("Each agent: %s%s", subject, windows ? ", mean over time" : "");
     const agent_line *first = v->lines->pdata[0];
-    bool absences = false;
-    ANALYSIS_EACH(const analysis_distribution, d, v->distributions)
-        absences = absences || (v->brief && v->pools > 1 && d->incomplete > 0);
-    return analysis_print("Agents%s ranked in each %s: %s%s",
+    return analysis_print("Agents%s ranked in each %s: %s",
                           v->pools == 1 ? analysis_print(" (%s)", first->pool) : "",
-                          windows ? analysis_print("%.4g s", v->window_s) : "run", subject,
-                          absences ? " (* if in service)" : "");
+                          windows ? analysis_print("%.4g s", v->window_s) : "run", subject);
 }
 
-/* Returns the rows of the new table. */
-static GArray *add_agent_table(GPtrArray *tables, const agent_view *v, analysis_ranked q,
-                               bool bindings, guint most)
+static void add_chosen_rows(GArray *rows, const agent_view *v, analysis_ranked q, guint most)
 {
-    analysis_agent_table *table = g_new0(analysis_agent_table, 1);
-    GArray *rows = table->rows = g_array_new(FALSE, FALSE, sizeof(analysis_table_row));
-    g_array_set_clear_func(rows, table_row_clear);
-    table->heading = agent_heading(v, q, bindings);
     g_autoptr(GPtrArray) lines = choose_lines(v, q, most);
     const char *pool = NULL;
     ANALYSIS_EACH(const agent_line, line, lines) {
@@ -289,6 +298,66 @@ static GArray *add_agent_table(GPtrArray *tables, const agent_view *v, analysis_
         add_table_row(rows, (analysis_table_row){.label = analysis_print(
             "(%u %s are not shown)", v->lines->len - lines->len,
             v->by_name ? "agents with lower values" : "other ranks")}, 0);
+}
+
+/* A row with the highest load of any rank in each column, or with the lowest if `sign` is -1. */
+static void add_extreme_row(GArray *rows, const agent_view *v, const char *label, double sign)
+{
+    const bool limited = ((const agent_line *)v->lines->pdata[0])->limited;
+    analysis_table_row row = {label, false, limited, *ranked_metric(ANALYSIS_RANKED_LOAD), NULL};
+    row.as.unit = limited ? ANALYSIS_SHARE : row.as.unit;
+    analysis_sample *cells = add_table_row(rows, row, v->n);
+    ANALYSIS_EACH(const agent_line, line, v->lines)
+        for (guint i = 0; i < v->n; i++) {
+            if (!line->ranks[i])
+                continue;
+            const analysis_sample *load = &line->ranks[i]->values[ANALYSIS_RANKED_LOAD];
+            if (cells[i].n == 0 || sign * load->mean > sign * cells[i].mean)
+                cells[i] = *load;
+        }
+}
+
+static bool has_one_unit(const agent_view *v)
+{
+    ANALYSIS_EACH(const agent_line, line, v->lines)
+        if (line->limited != ((const agent_line *)v->lines->pdata[0])->limited)
+            return false;
+    return true;
+}
+
+/* The short form has only the extremes of a period, so that two periods do not lengthen it. */
+static void add_period_rows(GArray *rows, const agent_view *whole, analysis_ranked q, guint most,
+                            analysis_service_period period)
+{
+    agent_view v = view_during(whole->results, whole->columns, whole->n, false, period);
+    const char *words = period == ANALYSIS_ALL_SERVE ? "all in service" : "some absent";
+    v.pools = whole->pools;
+    if (v.lines->len > 0 && whole->brief && has_one_unit(&v)) {
+        add_extreme_row(rows, &v, analysis_print("highest, %s", words), 1);
+        if (v.lines->len > 1)
+            add_extreme_row(rows, &v, analysis_print("lowest, %s", words), -1);
+    } else if (v.lines->len > 0) {
+        add_table_row(rows, (analysis_table_row){.label = analysis_print("with %s:", words)}, 0);
+        add_chosen_rows(rows, &v, q, most);
+    }
+    view_clear(&v);
+}
+
+/* Returns the rows of the new table. */
+static GArray *add_agent_table(GPtrArray *tables, const agent_view *v, analysis_ranked q,
+                               bool bindings, guint most)
+{
+    analysis_agent_table *table = g_new0(analysis_agent_table, 1);
+    GArray *rows = table->rows = g_array_new(FALSE, FALSE, sizeof(analysis_table_row));
+    g_array_set_clear_func(rows, table_row_clear);
+    table->heading = agent_heading(v, q, bindings);
+    const bool by_window = q == ANALYSIS_RANKED_LOAD || q == ANALYSIS_RANKED_NODES;
+    if (by_window && !v->by_name && has_absences(v)) {
+        add_period_rows(rows, v, q, most, ANALYSIS_ALL_SERVE);
+        add_period_rows(rows, v, q, most, ANALYSIS_SOME_ABSENT);
+    } else {
+        add_chosen_rows(rows, v, q, most);
+    }
     g_ptr_array_add(tables, table);
     return rows;
 }

@@ -22,16 +22,20 @@ typedef struct rank_sums {
     GArray *means[ANALYSIS_N_RANKED];       /* double, one for each run */
     GArray *loads;                          /* double, one for each sliding window */
     double seconds;                         /* in which enough agents served to fill the rank */
+    double window_seconds;                  /* the same, counted in windows of the period */
 } rank_sums;
 
 typedef struct collector {
     analysis_distribution *d;
+    analysis_service_period period;
+    guint *most_serving;        /* by pool: in any window of the period, in the current run */
     guint n;                    /* agents, and ranks */
     standing *agents;           /* in the order of analysis_agents_sampled */
     rank_sums *ranks;           /* pool by pool */
     guint *first_rank;          /* by pool: index into `ranks` */
     double seconds;             /* of the runs, after the warm-up */
-    /* The total length of the windows that had an agent in service, and of those that had load. */
+    /* The total length of the windows that had an agent in service, and of those that had several
+     * and some load. */
     double served_s, loaded_s;
     bool several_absent;
 } collector;
@@ -93,6 +97,7 @@ static void collector_begin(collector *c, const GPtrArray *agents, bool by_name)
     c->agents = g_new0(standing, c->n + 1);
     c->ranks = g_new0(rank_sums, c->n + 1);
     c->first_rank = g_new0(guint, c->d->pools->len + 1);
+    c->most_serving = g_new0(guint, c->d->pools->len + 1);
     for (guint k = 0; k < c->d->pools->len; k++) {
         const analysis_pool *pool = c->d->pools->pdata[k];
         c->first_rank[k + 1] = c->first_rank[k] + pool->size;
@@ -120,6 +125,26 @@ static int by_pool_highest_first(const void *a, const void *b)
                               : (x->value < y->value) - (x->value > y->value);
 }
 
+/* Spread the values that begin `ranks`, up to the first NAN, evenly over m of the `size` ranks. The
+ * highest value, the lowest value and the mean are preserved, and no rank skips the window. */
+static void stretch_ranks(double *ranks, guint size, guint m)
+{
+    guint k = 0;
+    while (k < size && !isnan(ranks[k]))
+        k++;
+    if (k == 0 || k == m)
+        return;
+    g_autofree double *values = g_memdup2(ranks, k * sizeof *ranks);
+    for (guint rank = 0; rank < size; rank++)
+        ranks[rank] = rank < m ? 0 : NAN;
+    /* Of k * m equal parts, each value covers m and each rank covers k. */
+    for (guint part = 0; part < k * m;) {
+        const guint end = MIN((part / k + 1) * k, (part / m + 1) * m);
+        ranks[part / k] += values[part / m] * (end - part) / k;
+        part = end;
+    }
+}
+
 /* Rank the agents of each pool by one of their values. Returns for each rank the value of the agent
  * that fills it, or NAN; g_free. */
 static double *ranked_values(const collector *c, analysis_ranked q)
@@ -137,7 +162,34 @@ static double *ranked_values(const collector *c, analysis_ranked q)
         place = i > 0 && all[i].pool == all[i - 1].pool ? place + 1 : 0;
         values[c->first_rank[all[i].pool] + place] = all[i].value;
     }
+    const bool by_window = q == ANALYSIS_RANKED_LOAD || q == ANALYSIS_RANKED_NODES;
+    if (by_window && c->period == ANALYSIS_SOME_ABSENT)
+        for (guint k = 0; k < c->d->pools->len; k++)
+            stretch_ranks(values + c->first_rank[k], c->first_rank[k + 1] - c->first_rank[k],
+                          c->most_serving[k]);
     return values;
+}
+
+/* Does the window in c->agents belong to the period? */
+static bool is_in_period(const collector *c)
+{
+    guint serving = 0;
+    for (guint i = 0; i < c->n; i++)
+        serving += isnan(c->agents[i].values[ANALYSIS_RANKED_LOAD]) ? 0 : 1;
+    if (c->period == ANALYSIS_SOME_ABSENT)
+        return serving > 0 && serving < c->n;
+    return c->period == ANALYSIS_WHOLE_TIME || serving == c->n;
+}
+
+static void note_most_serving(collector *c)
+{
+    if (!is_in_period(c))
+        return;
+    g_autofree guint *serving = g_new0(guint, c->d->pools->len + 1);
+    for (const standing *a = c->agents; a < c->agents + c->n; a++) {
+        serving[a->pool] += isnan(a->values[ANALYSIS_RANKED_LOAD]) ? 0 : 1;
+        c->most_serving[a->pool] = MAX(c->most_serving[a->pool], serving[a->pool]);
+    }
 }
 
 /* Add one value of the agents to the sums of their ranks. */
@@ -155,6 +207,8 @@ static void add_ranked(collector *c, analysis_ranked q, double weight)
 /* Keep the loads of the agents for the percentiles of their ranks. */
 static void add_spread(collector *c)
 {
+    if (!is_in_period(c))
+        return;
     g_autofree double *loads = ranked_values(c, ANALYSIS_RANKED_LOAD);
     for (guint i = 0; i < c->n; i++)
         if (!isnan(loads[i]))
@@ -204,7 +258,8 @@ static void add_balance(collector *c, double seconds)
         return;
     c->served_s += seconds;
     d->even += seconds * load / capacity;
-    if (load <= 0)
+    d->has_load = d->has_load || load > 0;
+    if (load <= 0 || n < 2)     /* a single agent is no evidence of balance */
         return;
     qsort(all, n, sizeof *all, by_pool_highest_first);
     c->loaded_s += seconds;
@@ -215,6 +270,8 @@ static void add_balance(collector *c, double seconds)
 /* c->agents has the values of the window. */
 static void add_window(collector *c, double seconds)
 {
+    if (!is_in_period(c))
+        return;
     c->d->window_s = fmax(c->d->window_s, seconds);
     add_ranked(c, ANALYSIS_RANKED_LOAD, seconds);
     add_ranked(c, ANALYSIS_RANKED_NODES, seconds);
@@ -262,6 +319,12 @@ static bool add_windows(collector *c, const GPtrArray *agents, double warm_up_s)
 {
     const analysis_agent_samples *clock = agents->pdata[0];
     g_autoptr(GArray) windows = analysis_windows(clock, warm_up_s);
+    memset(c->most_serving, 0, c->d->pools->len * sizeof *c->most_serving);
+    if (c->period == ANALYSIS_SOME_ABSENT)
+        ANALYSIS_EACH_IN(const analysis_window, w, windows) {
+            measure_agents(c, agents, w->first, w->last);
+            note_most_serving(c);
+        }
     ANALYSIS_EACH_IN(const analysis_window, w, windows) {
         measure_agents(c, agents, w->first, w->last);
         add_window(c, sample_at(clock, w->last)->t_s - sample_at(clock, w->first)->t_s);
@@ -348,17 +411,20 @@ static void collect_run(collector *c, analysis_results *r, int64_t run_id, const
     bool sampled = add_windows(c, agents, warm_up_s);
     read_whole_run(c, r, run_id, agents);
     if (!sampled && end_s > warm_up_s) {
+        note_most_serving(c);
         add_window(c, end_s - warm_up_s);
         add_spread(c);
     }
     add_ranked(c, ANALYSIS_RANKED_QUEUE, 1);
     add_ranked(c, ANALYSIS_RANKED_LOST, 1);
-    for (rank_sums *rank = c->ranks; rank < c->ranks + c->n; rank++)
+    for (rank_sums *rank = c->ranks; rank < c->ranks + c->n; rank++) {
+        rank->window_seconds += rank->weight[ANALYSIS_RANKED_LOAD];
         for (int q = 0; q < ANALYSIS_N_RANKED; q++) {
             if (rank->weight[q] > 0)
                 g_array_append_vals(rank->means[q], &(double){rank->sum[q] / rank->weight[q]}, 1);
             rank->sum[q] = rank->weight[q] = 0;
         }
+    }
 }
 
 /* ---- all runs ----------------------------------------------------------------------------- */
@@ -377,12 +443,17 @@ static double percentile_of(const GArray *sorted, guint percent)
 }
 
 /* Frees the arrays of `sums`. */
-static analysis_rank finish_rank(rank_sums *sums, double seconds)
+static analysis_rank finish_rank(const collector *c, rank_sums *sums)
 {
+    const bool is_whole = c->period == ANALYSIS_WHOLE_TIME;
+    const double filled_s = is_whole ? sums->seconds : sums->window_seconds;
+    const double seconds = is_whole ? c->seconds : c->served_s;
     g_array_sort(sums->loads, lowest_first);
     analysis_rank rank = {.low = percentile_of(sums->loads, 5),
                           .high = percentile_of(sums->loads, 95),
-                          .in_service = seconds > 0 ? sums->seconds / seconds : 0};
+                          .in_service = seconds > 0 ? filled_s / seconds : 0};
+    if (rank.in_service > 1 - 1e-9)     /* the two sums differ by rounding */
+        rank.in_service = 1;
     for (int q = 0; q < ANALYSIS_N_RANKED; q++) {
         rank.values[q] = analysis_sample_of((const double *)(const void *)sums->means[q]->data,
                                             sums->means[q]->len);
@@ -404,7 +475,7 @@ static void collector_finish(collector *c)
     ANALYSIS_EACH(analysis_pool, pool, d->pools) {
         pool->ranks = g_new(analysis_rank, pool->size);
         for (guint k = 0; k < pool->size; k++)
-            pool->ranks[k] = finish_rank(sums++, c->seconds);
+            pool->ranks[k] = finish_rank(c, sums++);
     }
     d->incomplete = mean_over(d->incomplete, c->seconds);
     d->absent = c->several_absent ? NULL : d->absent;
@@ -416,13 +487,14 @@ static void collector_finish(collector *c)
     g_free(c->agents);
     g_free(c->ranks);
     g_free(c->first_rank);
+    g_free(c->most_serving);
 }
 
 /* Runs of one configuration have the same agents, unless one ended before it recorded them. */
-analysis_distribution *analysis_distribution_of(analysis_results *r, const analysis_runs *runs,
-                                                bool by_name)
+analysis_distribution *analysis_distribution_during(analysis_results *r, const analysis_runs *runs,
+                                                    bool by_name, analysis_service_period period)
 {
-    collector c = {.d = g_new0(analysis_distribution, 1)};
+    collector c = {.d = g_new0(analysis_distribution, 1), .period = period};
     c.d->pools = g_ptr_array_new_with_free_func(pool_free);
     c.d->limited = true;
     ANALYSIS_EACH_IN(const int64_t, run_id, runs->run_ids) {
@@ -436,6 +508,12 @@ analysis_distribution *analysis_distribution_of(analysis_results *r, const analy
     const analysis_sample overloaded = analysis_metric(r, runs, "overloaded_share");
     c.d->overloaded = overloaded.n == runs->run_ids->len ? overloaded.mean : NAN;
     return c.d;
+}
+
+analysis_distribution *analysis_distribution_of(analysis_results *r, const analysis_runs *runs,
+                                                bool by_name)
+{
+    return analysis_distribution_during(r, runs, by_name, ANALYSIS_WHOLE_TIME);
 }
 
 void analysis_distribution_free(analysis_distribution *d)

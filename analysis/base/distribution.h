@@ -5,6 +5,9 @@
  * throughout the window. Agents of the same site and capacity are interchangeable, and which of
  * them is the busiest is chance. So they are ranked within each window, and means over time and
  * replications are taken by rank. Means by name would make every policy look balanced.
+ *
+ * Ranks are comparable only if they are means over the same time. So the windows in which all
+ * agents are in service are kept apart from the others, in which the survivors carry more.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -20,6 +23,11 @@ typedef enum analysis_ranked {
     ANALYSIS_N_RANKED
 } analysis_ranked;
 
+/* The windows that a distribution covers. */
+typedef enum analysis_service_period {
+    ANALYSIS_ALL_SERVE, ANALYSIS_SOME_ABSENT, ANALYSIS_WHOLE_TIME
+} analysis_service_period;
+
 /* A place in the order of interchangeable agents. Its load is a share of the capacity, or in bit/s
  * if that is unlimited. */
 typedef struct analysis_rank {
@@ -27,7 +35,7 @@ typedef struct analysis_rank {
     /* The 5th and 95th percentile of the load, or NAN. They are taken over windows that begin at
      * every sample, so that a peak which straddles two windows is not missed. */
     double low, high;
-    double in_service;          /* share of the time in which enough agents served to fill it */
+    double in_service;          /* share of the period in which an agent filled it */
 } analysis_rank;
 
 /* Interchangeable agents. */
@@ -50,7 +58,8 @@ typedef struct analysis_distribution {
     /* The rest are means over windows, NAN if there are none. Unless `limited`, loads are in bit/s,
      * and all agents have the same weight. */
     double even;                /* the load that every agent would have with perfect balance */
-    double peak_to_mean, gini;
+    double peak_to_mean, gini;  /* like `lorenz`, only of windows with several agents in service */
+    bool has_load;
     /* The share of the load on the least loaded agents that have i / ANALYSIS_LORENZ_STEPS of the
      * capacity. */
     double lorenz[ANALYSIS_LORENZ_STEPS + 1];
@@ -60,6 +69,11 @@ typedef struct analysis_distribution {
  * for a single run only. */
 analysis_distribution *analysis_distribution_of(analysis_results *results,
                                                 const analysis_runs *runs, bool by_name);
+/* The same for a part of the time. `overloaded`, `incomplete`, `absent`, and the ranks of queues
+ * and losses are still those of whole runs. */
+analysis_distribution *analysis_distribution_during(analysis_results *results,
+                                                    const analysis_runs *runs, bool by_name,
+                                                    analysis_service_period period);
 void analysis_distribution_free(analysis_distribution *distribution);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_distribution, analysis_distribution_free)
 

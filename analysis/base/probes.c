@@ -35,6 +35,12 @@ const char *analysis_probe_note(analysis_results *r, const char *ids)
     " OR EXISTS (SELECT 1 FROM metric m WHERE m.run_id = f.run_id" \
     "  AND name = 'failure_nodes_unhurt' AND value > 0)"
 
+double analysis_shortest_resolved_outage_s(analysis_results *r, const char *ids)
+{
+    const double step_s = analysis_number(r, "SELECT max(step_s) FROM (" SAMPLED_RUNS ")", ids);
+    return step_s > 0 ? 3 * step_s : 0;
+}
+
 static const char *sampling_note(analysis_results *r, const char *ids)
 {
     const double step_s = analysis_number(r, "SELECT max(step_s) FROM (" UNRESOLVED_RUNS ")", ids);
@@ -100,10 +106,20 @@ static const char *attribution_note(analysis_results *r, const char *ids)
                           nodes == 1 ? "" : "s");
 }
 
-const char *analysis_outage_accuracy_note(analysis_results *r, const char *ids)
+static const char *with_attribution(analysis_results *r, const char *ids, const char *coarse)
 {
-    const char *coarse = coarseness_note(r, ids), *omitted = attribution_note(r, ids);
+    const char *omitted = attribution_note(r, ids);
     if (coarse && omitted)
         return analysis_print("%s. %s", coarse, omitted);
     return coarse ? coarse : omitted;
+}
+
+const char *analysis_outage_accuracy_note(analysis_results *r, const char *ids)
+{
+    return with_attribution(r, ids, coarseness_note(r, ids));
+}
+
+const char *analysis_resolved_outages_note(analysis_results *r, const char *ids)
+{
+    return with_attribution(r, ids, sparse_traffic_note(r, ids));
 }

@@ -14,3 +14,9 @@ const char *analysis_probe_note(analysis_results *results, const char *ids);
  * fluid mode cannot resolve them, or if some interruptions could not be attributed, returns a note
  * that says so and gives the remedy, without a final full stop. Otherwise NULL. */
 const char *analysis_outage_accuracy_note(analysis_results *results, const char *ids);
+/* The same for a display that leaves out the outages which fluid mode cannot resolve. */
+const char *analysis_resolved_outages_note(analysis_results *results, const char *ids);
+
+/* The shortest outage, in seconds, that all these runs resolve. It is 0 unless some measure outages
+ * on fluid traffic. */
+double analysis_shortest_resolved_outage_s(analysis_results *results, const char *ids);

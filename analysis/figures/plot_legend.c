@@ -36,6 +36,8 @@ void analysis_plot_legend(analysis_plot *p, char *const *labels, int n)
     const int column = MIN(SAMPLE + TEXT_GAP + longest + COLUMN_GAP, room);
     const int columns = CLAMP(room / column, 1, MAX(n, 1));
     const int left = MIN(p->left, p->width - columns * column);
+    /* gnuplot's own patterns 4 and 5 differ only beyond the length of a sample. */
+    analysis_plot_add(p, "set dashtype 4 (10, 5, 3, 5); set dashtype 5 (22, 5)");
     analysis_plot_add(p, "set key at screen %d. / W, screen 1 - %d. / H top left horizontal "
                          "maxcols %d Left reverse samplen 3", left, p->top, columns);
     for (int first = 0; first < n; first += columns) {

@@ -6,7 +6,10 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
+#include "analysis/base/hazards.h"
 #include "analysis/base/metrics.h"
+#include "analysis/base/outage_mix.h"
+#include "analysis/base/probes.h"
 #include "analysis/base/typical.h"
 #include "analysis/figures/plot_draw.h"
 
@@ -68,7 +71,28 @@ static GPtrArray *select_policies(analysis_plot *p, const GArray *all)
     return policies;
 }
 
-/* Whole points, evenly spread from the first to the last. swept: the policies that have several. */
+double analysis_plot_severity(const analysis_plot *p, const analysis_runs *runs)
+{
+    const double undelivered = fmax(analysis_metric(p->results, runs, "loss_ratio").mean, 0) +
+                               analysis_queued_share(p->results, runs);
+    return undelivered + 1e-9 * fmax(analysis_metric(p->results, runs, "busiest_load").mean, 0);
+}
+
+/* The place among `points` of the one with the most severe series; the last of equals. */
+static guint worst_point(const GArray *all, GPtrArray *points)
+{
+    guint worst = 0, place;
+    double severity = 0;
+    ANALYSIS_EACH_IN(const analysis_series, s, all)
+        if (s->severity >= severity && has_text(points, s->point, &place)) {
+            severity = s->severity;
+            worst = place;
+        }
+    return worst;
+}
+
+/* Whole points, evenly spread from the first to the last, of which the worst point replaces the
+ * nearest. swept: the policies that have several. */
 static GPtrArray *select_points(analysis_plot *p, const GArray *all, GPtrArray *swept, guint most)
 {
     g_autoptr(GHashTable) known = g_hash_table_new(g_str_hash, g_str_equal);
@@ -78,10 +102,15 @@ static GPtrArray *select_points(analysis_plot *p, const GArray *all, GPtrArray *
             g_ptr_array_add(points, (gpointer)s->point);
     if (points->len <= most)
         return points;
-    analysis_plot_note(p, "%u of %u points are shown, spread over the sweep (--runs selects "
-                          "others)", most, points->len);
+    analysis_plot_warn(p, "%u of %u points are shown, including the one with the highest loss "
+                          "(--runs selects others)", most, points->len);
+    const guint worst = worst_point(all, points), last = points->len - 1;
+    guint nearest = (worst * (most - 1) + last / 2) / last;
+    if (most > 2 && worst > 0 && worst < last)      /* keep both ends */
+        nearest = CLAMP(nearest, 1, most - 2);
+    g_autofree gpointer *every = g_memdup2(points->pdata, points->len * sizeof *every);
     for (guint i = 0; i < most; i++)
-        points->pdata[i] = points->pdata[(i * (points->len - 1) + (most - 1) / 2) / (most - 1)];
+        points->pdata[i] = every[i == nearest ? worst : (i * last + (most - 1) / 2) / (most - 1)];
     g_ptr_array_set_size(points, (int)most);
     return points;
 }
@@ -130,7 +159,7 @@ guint analysis_plot_shown(analysis_plot *p)
     for (guint g = 0; g < t->groups->len; g++) {
         const analysis_runs *runs = t->groups->pdata[g];
         analysis_series s = {.policy = runs->policy, .point = t->labels[g] + strlen(runs->policy),
-                             .index = g};
+                             .index = g, .severity = analysis_plot_severity(p, runs)};
         g_array_append_val(p->series, s);
     }
     analysis_plot_select(p, p->series);
@@ -159,6 +188,41 @@ const analysis_series *analysis_plot_series(const analysis_plot *p, guint g)
 const analysis_runs *analysis_plot_group(const analysis_plot *p, guint g)
 {
     return p->subject->groups->pdata[p->series ? analysis_plot_series(p, g)->index : g];
+}
+
+/* ---- what a series measures --------------------------------------------------------------- */
+
+analysis_sample analysis_plot_resolved_metric(analysis_plot *p, const analysis_runs *runs,
+                                              const char *metric)
+{
+    const analysis_sample value = analysis_metric(p->results, runs, metric);
+    if (value.n == 0 || !analysis_is_outage_duration(metric) || strstr(metric, "_gap") ||
+        value.mean >= analysis_shortest_resolved_outage_s(p->results, runs->ids))
+        return value;
+    analysis_plot_tell_probes(p);
+    return analysis_sample_of(NULL, 0);
+}
+
+double analysis_plot_bound_reach(const analysis_plot *p, const analysis_runs *runs,
+                                 const char *metric)
+{
+    const double queued = strcmp(metric, "loss_ratio") == 0
+        ? analysis_queued_share(p->results, runs) : 0;
+    return queued > 0 ? analysis_metric(p->results, runs, metric).mean + queued : NAN;
+}
+
+const char *analysis_plot_qualified(analysis_plot *p, const char *metric, const char *label)
+{
+    const bool is_partial = g_str_has_prefix(metric, "delay") && analysis_any(p->results,
+        "SELECT 1 FROM note WHERE run_id IN (%s) AND " ANALYSIS_IS_BYPASS, p->ids);
+    return is_partial ? analysis_print("%s (without packets that bypass the agents)", label)
+                      : label;
+}
+
+void analysis_plot_tell_growth(analysis_plot *p)
+{
+    if (analysis_load_note(p->results, p->ids))
+        analysis_plot_subtitle(p, "Traffic grows with the total capacity of the agents");
 }
 
 /* ---- replications ------------------------------------------------------------------------- */

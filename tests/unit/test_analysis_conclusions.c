@@ -293,11 +293,9 @@ Test(analysis_conclusions, a_dead_agent_is_neither_loaded_nor_idle)
     put_made_run(&(made_run){"haha", 1, 4, with_crash, .loss = 0});
     fail_agent(1, 40);
     g_autoptr(analysis_drawing) d = figure("load-distribution"), lorenz = figure("lorenz");
-    double sum = 0;
-    for (guint rank = 0; rank < 4; rank++)
-        sum += plotted(d, 0, rank, MEAN) * plotted(d, 0, rank, IN_SERVICE);
-    cr_assert_float_eq(sum, 240, 0.5, "the areas of the bars add up to the traffic");
-    PLOTS(d, 0, 3, IN_SERVICE, 20.0 / 81);
+    for (guint rank = 0; rank < 7; rank++)      /* four agents, and then three survivors */
+        PLOTS(d, 0, rank, MEAN, rank < 4 ? 60 : 80);
+    PLOTS(d, 0, 7, IN_SERVICE, 0);
     SAYS(d->script, "ha1 out of service: 75 % of the time");
     SAYS(lorenz->script, "Gini 0.000");
     g_autofree char *text = tables();
@@ -322,7 +320,8 @@ Test(analysis_conclusions, an_agent_that_has_not_joined_is_not_idle)
                 " WHERE node_id = 2");
     g_autoptr(analysis_drawing) d = figure("load-distribution"), queue = figure("queue");
     PLOTS(d, 0, 3, MEAN, 76);
-    PLOTS(d, 0, 3, IN_SERVICE, 0.5);
+    PLOTS(d, 0, 6, MEAN, 76);
+    PLOTS(d, 0, 7, IN_SERVICE, 0);
     SAYS(queue->script, "'ha2'.*\nset label 'not joined'");
     g_autoptr(analysis_drawing) loads = figure("loads");
     SAYS(loads->data, "out of service\n.*\n0 60 2$");
@@ -425,7 +424,7 @@ Test(analysis_conclusions, a_rank_that_was_never_filled_has_no_value)
     put_made_run(&(made_run){"static-dhaad", 1, 20, rising, .loss = 0});
     fail_agent(0, 5);
     g_autofree char *text = tables();
-    SAYS(text, "^  19th .* 42 %$");
+    SAYS(text, "^  lowest .* 42 %$");
     SAYS(text, "^  time any is out of service +100.0 %$");
     g_autoptr(analysis_drawing) d = figure("load-distribution");
     g_autofree char *svg = NULL;
@@ -443,7 +442,7 @@ Test(analysis_conclusions, a_time_that_is_a_lower_bound_is_marked)
                 " ('downloads', 80), ('downloads_unfinished', 20), ('download_time_mean', 2),"
                 " ('download_time_mean@a', 2), ('signalling_bytes_per_mn_hour', 1))");
     g_autoptr(analysis_drawing) trade = figure("trade-off"), classes = figure("classes");
-    SAYS(trade->script, "title 'static-dhaad \\(time: at least\\)'");
+    SAYS(trade->script, "arrows: lower bounds(.|\n)*set arrow from first 0.001, first 2 ");
     SAYS(classes->script, "title 'static-dhaad; bars are lower bounds'");
     g_autoptr(analysis_drawing) d = figure("load-distribution");
     SAYS(d->script, "downloads unfinished: 20.0 %");
@@ -481,7 +480,7 @@ static void put_sweep(void)
     for (int point = 1; point <= 7; point++)
         for (size_t i = 0; i < G_N_ELEMENTS(policies); i++) {
             g_autofree char *load = g_strdup_printf("%d %%", 20 * point);
-            put_made_run(&(made_run){policies[i], 1, 1, balanced, .point = load});
+            put_made_run(&(made_run){policies[i], 1, 2, balanced, .point = load});
         }
     change_file("INSERT INTO sweep_point (run_id, key, value) SELECT * FROM run_param"
                 " WHERE key = 'traffic.load';"
@@ -490,8 +489,8 @@ static void put_sweep(void)
                 " nodes_hit, nodes_unhurt) SELECT run_id, 1, 'a', 0, 'crash', 1e11, 1, 1, 0"
                 " FROM run;"
                 "INSERT INTO outage SELECT run_id, 1, 9, 'up', 0, 2000000000, 0 FROM run;"
-                "INSERT INTO decision SELECT run_id, 1, 0, 9, 'quota', 0, 9, 1, 0, 6, 1000, 'sent'"
-                " FROM run;"
+                "INSERT INTO decision SELECT run_id, 3e10, 0, 9, 'quota', 0, 9, 1, 0, 6, 1000,"
+                " 'sent' FROM run;"
                 "INSERT INTO histogram SELECT run_id, NULL, column1, 0.1, 0.2, 5 FROM run,"
                 " (VALUES ('delay'), ('download_time'));"
                 "INSERT INTO metric SELECT run_id, NULL, column1, 1, '1' FROM run, (VALUES"
@@ -561,7 +560,7 @@ Test(analysis_conclusions, means_and_pooled_distributions_have_their_known_value
                 " nodes_hit, nodes_unhurt) SELECT run_id, 1, 'a', 0, 'crash', 1e11, 1, 1, 0"
                 " FROM run;"
                 "INSERT INTO outage SELECT run_id, 1, 9, 'up', 0, x * 1000000000, 0 FROM v;"
-                "INSERT INTO decision SELECT run_id, 1, 0, 9, 'quota', 0, 9, 1, 0, 6,"
+                "INSERT INTO decision SELECT run_id, 3e10, 0, 9, 'quota', 0, 9, 1, 0, 6,"
                 " x * 1000000000, 'sent' FROM v");
     g_autoptr(analysis_drawing) classes = figure("classes"), trade = figure("trade-off");
     PLOTS(classes, 0, 0, 1, 3);
