@@ -384,7 +384,7 @@ static void note_sample_weaknesses(const model_weaknesses *counts, const model_p
                    "whether the loss remains");
     if (sample_distorts_balance(places->run->settings))
         line(user, MODEL_SMALL_SAMPLE " overstates the peak load by several percent, because the "
-                   "policy does not even out its random placement. Lower mobile-nodes.scale until "
+                   "policy does not even out the sampled rates. Lower mobile-nodes.scale until "
                    "each agent has 625 simulated sessions");
     if (sample_hinders_reassignment(places->run->settings))
         line(user, MODEL_SMALL_SAMPLE " may overstate the peak load, because the policy reassigns "

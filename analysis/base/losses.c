@@ -98,17 +98,21 @@ void analysis_loss_json(const analysis_loss *line, GString *out)
 guint analysis_runs_with_full_queue(analysis_results *r, const char *ids)
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
-        "SELECT count(DISTINCT l.run_id) FROM loss l JOIN node n USING (run_id, node_id)"
-        " LEFT JOIN metric peak ON peak.run_id = l.run_id AND peak.node_id = l.node_id"
+        "SELECT count(DISTINCT n.run_id) FROM node n"
+        " LEFT JOIN metric peak ON peak.run_id = n.run_id AND peak.node_id = n.node_id"
         "  AND peak.name = 'peak_queue_packets'"
-        " LEFT JOIN run_param own ON own.run_id = l.run_id"
+        " LEFT JOIN run_param own ON own.run_id = n.run_id"
         "  AND own.key = 'home-agent ' || n.name || '.queue-limit'"
-        " LEFT JOIN run_param common ON common.run_id = l.run_id"
+        " LEFT JOIN run_param common ON common.run_id = n.run_id"
         "  AND common.key = 'home-agents.queue-limit'"
-        " LEFT JOIN run_param bytes ON bytes.run_id = l.run_id"
+        " LEFT JOIN run_param bytes ON bytes.run_id = n.run_id"
         "  AND bytes.key = 'home-agents.queue-limit-bytes'"
-        " WHERE l.cause = 'queue-full' AND l.run_id IN (%s)"
-        "  AND (coalesce(bytes.value, 'unlimited') <> 'unlimited'"
-        "   OR coalesce(peak.value >= CAST(coalesce(own.value, common.value) AS REAL), 1))", ids);
+        " WHERE n.run_id IN (%s) AND n.kind = 'home-agent'"
+        "  AND (peak.value >= nullif(CAST(coalesce(own.value, common.value) AS REAL), 0)"
+        "   OR (n.run_id, n.node_id) IN (SELECT run_id, node_id FROM loss"
+        "    WHERE run_id IN (%s) AND cause = 'queue-full')"
+        "   AND (coalesce(bytes.value, 'unlimited') <> 'unlimited'"
+        "    OR coalesce(peak.value >= CAST(coalesce(own.value, common.value) AS REAL), 1)))",
+        ids, ids);
     return analysis_row(r, s) ? (guint)sqlite3_column_int(s, 0) : 0;
 }

@@ -6,12 +6,6 @@
 
 #include "analysis/compare/compare_private.h"
 
-/* "80 %"; a point of several keys is in brackets, so that lists of points can be read. */
-static const char *point_name(const analysis_point *point)
-{
-    return strstr(point->text, ", ") ? analysis_print("(%s)", point->text) : point->text;
-}
-
 /* "loss at 80 %, 110 %; delay p99 at 7 of 9 points": where a policy has this standing. */
 static char *points_with(const GPtrArray *points, guint policy, analysis_standing standing)
 {
@@ -24,7 +18,8 @@ static char *points_with(const GPtrArray *points, guint policy, analysis_standin
         ANALYSIS_EACH(const analysis_point, point, points) {
             const analysis_compared *m = analysis_compare_metric(point->c, any->name);
             if (m && analysis_standing_of(point->c, m, policy) == standing)
-                g_string_append_printf(at, "%s%s", n++ > 0 ? ", " : "", point_name(point));
+                g_string_append_printf(at, "%s%s", n++ > 0 ? ", " : "",
+                                       analysis_point_name(point));
         }
         if (n == 0)
             continue;
@@ -46,7 +41,8 @@ static const char *first_bias(const GPtrArray *points, guint policy)
         ANALYSIS_EACH(const analysis_compared, m, point->c->metrics)
             if (analysis_standing_of(point->c, m, policy) == ANALYSIS_FLATTERED)
                 return analysis_print("The reason for %s at %s is that %s", m->words,
-                                      point_name(point), analysis_flattered(point->c, m, policy));
+                                      analysis_point_name(point),
+                                      analysis_flattered(point->c, m, policy));
     return "";
 }
 
@@ -85,7 +81,7 @@ static char *open_differences(const GPtrArray *points, guint policy, guint open_
         if (!point)
             continue;
         const analysis_compared *m = analysis_compare_metric(point->c, any->name);
-        const char *where = analysis_print(" at %s", point_name(point));
+        const char *where = analysis_print(" at %s", analysis_point_name(point));
         g_autofree char *change = analysis_compare_change(m, policy);
         g_autofree char *text = point->c->pairs->len > 1
             ? analysis_compare_undecided_text(point->c, m, policy, where, open_tests)
@@ -118,7 +114,7 @@ static void put_points_idle(const GPtrArray *points, guint policy, GString *out)
             first = point;
     if (first)
         g_string_append_printf(out, "%s (at %s%s).\n", first->c->idle[policy].note,
-                               point_name(first), n == 1 ? ""
+                               analysis_point_name(first), n == 1 ? ""
                                : analysis_print("; idle agents fail at %u of %u points", n,
                                                 points->len));
 }
@@ -150,6 +146,8 @@ void analysis_points_verdict(const GPtrArray *points, guint policy, GString *out
         g_string_append(out, any ? "All other differences are negligible or not significant.\n"
                                  : "At every point, all differences are negligible or not "
                                    "significant.\n");
+    if (analysis_compare_assumption(open))
+        g_string_append_printf(out, "%s\n", analysis_compare_assumption(open));
     put_points_warm_up(points, policy, out);
     put_points_warm_up(points, 0, out);
 }

@@ -139,7 +139,9 @@ static const char *reason_against(const verdict *v, const analysis_compared *m)
 
 static char *flattered(const verdict *v, const analysis_compared *m)
 {
-    return g_strcmp0(reason_against(v, m), v->reason) == 0 ? with_change(v, m) : NULL;
+    if (g_strcmp0(reason_against(v, m), v->reason) != 0)
+        return NULL;
+    return analysis_unmeasured(v->c, m, v->policy) ? g_strdup(m->words) : with_change(v, m);
 }
 
 static char *verdict_alike(const verdict *v, const analysis_compared *m)
@@ -164,12 +166,22 @@ char *analysis_compare_undecided_text(const analysis_comparison *c, const analys
     const bool censored = m->cells[0].lower_bound || m->cells[policy].lower_bound;
     const char *small = censored ? "only lower bounds are known" : "these means barely differ";
     const char *needed = analysis_trifling(m, policy) ? small
+        : m->pairs[policy].n < ANALYSIS_PILOT_PAIRS ? ""
         : pairs ? analysis_print("needs about %zu%creplications", pairs, ANALYSIS_JOINT)
         : analysis_print("needs over %d%creplications", ANALYSIS_MOST_PAIRS, ANALYSIS_JOINT);
     const bool is_vetoed = m->p_holm[policy] < 1 - c->level && !analysis_differs(c, m, policy) &&
                            !analysis_trifling(m, policy);
-    const char *veto = is_vetoed ? "p is small, but the differences are too skewed; " : "";
-    return g_strdup_printf("%s%s from %s (%s%s)", m->words, where, change, veto, needed);
+    const char *veto = is_vetoed ? "p is small, but the differences are too skewed" : "";
+    if (!*veto && !*needed)
+        return g_strdup_printf("%s%s from %s", m->words, where, change);
+    return g_strdup_printf("%s%s from %s (%s%s%s)", m->words, where, change, veto,
+                           *veto && *needed ? "; " : "", needed);
+}
+
+const char *analysis_compare_assumption(const char *text)
+{
+    return g_regex_match_simple("needs\\s+(about|over)\\s", text, G_REGEX_RAW, 0)
+        ? "These numbers assume the observed differences and variances (80 % power)." : NULL;
 }
 
 static char *unsure(const verdict *v, const analysis_compared *m)
@@ -262,7 +274,8 @@ static bool lacks_power(const verdict *v)
 {
     ANALYSIS_EACH(const analysis_compared, m, v->c->metrics)
         if (!is_cost(v, m) && analysis_undecided(v->c, m, v->policy) &&
-            !analysis_trifling(m, v->policy) && analysis_pairs_to_decide(v->c, m, v->policy) > 0)
+            !analysis_trifling(m, v->policy) && (m->pairs[v->policy].n < ANALYSIS_PILOT_PAIRS ||
+                                                 analysis_pairs_to_decide(v->c, m, v->policy) > 0))
             return true;
     return false;
 }
@@ -293,17 +306,24 @@ static void put_changes(const verdict *v)
     g_autoptr(GString) first = changes(v, lossy ? ANALYSIS_WORSE : ANALYSIS_BETTER);
     g_autoptr(GString) second = changes(v, lossy ? ANALYSIS_BETTER : ANALYSIS_WORSE);
     g_autoptr(GString) cost = costs(v);
+    /* A cost alone must not read as the result while the benefits are undecided. */
+    const bool is_open = first->len + second->len == 0 && lacks_power(v);
+    if (is_open)
+        analysis_format_wrap(v->out, analysis_print("Too few replications (%u) to decide whether "
+                                                    "%s is better or worse.", v->c->pairs->len,
+                                                    who));
     put_sentence(v, who, first);
     put_sentence(v, first->len ? "But it" : who, second);
     put_sentence(v, first->len + second->len ? "It" : who, cost);
-    if (first->len + second->len > 0)
+    if (is_open && cost->len > 0 && !has_significant_cost(v))
+        analysis_format_wrap(v->out, "That cost is not significant.");
+    if (is_open || first->len + second->len > 0)
         return;
     const char *start = cost->len == 0 ? "No" : has_significant_cost(v) ? "No other"
                       : "That cost is not significant, and no other";
     analysis_format_wrap(v->out, analysis_print(
-        "%s metric is significantly better or worse%s%s.", start,
-        has_small_difference(v) ? " by enough to matter" : "",
-        lacks_power(v) ? ", but replications are too few" : ""));
+        "%s metric is significantly better or worse%s.", start,
+        has_small_difference(v) ? " by enough to matter" : ""));
 }
 
 /* Write one list for each reason. */
@@ -374,7 +394,11 @@ void analysis_compare_verdict(const analysis_comparison *c, guint policy, bool b
         put_verdict_list(&v, "Not tested, but more than doubled", doubled);
         put_not_counted(&v);
         put_verdict_list(&v, "Different, neither better nor worse", other);
+        const gsize start = out->len;
         put_verdict_list(&v, "Not significant", unsure);
+        const char *assumption = analysis_compare_assumption(out->str + start);
+        if (assumption)
+            analysis_format_wrap(out, assumption);
     }
     put_verdict_list(&v, "Tested only without --by-class", classless);
     put_verdict_list(&v, "Too few values to judge", too_few);

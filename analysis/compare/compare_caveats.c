@@ -1,0 +1,66 @@
+/* Turns the notes of a comparison into the caveats of a typeset table, whose reader cannot follow
+ * advice. Every sentence is kept unless it is known to be advice, so that a new note cannot be
+ * missing. See compare_private.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <string.h>
+
+#include "analysis/compare/compare_private.h"
+
+bool analysis_note_is_of_selection(const char *note)
+{
+    return g_regex_match_simple("^(excluded: runs? [0-9]|run [0-9]+ )", note, G_REGEX_RAW, 0);
+}
+
+/* The sentences of a text that are no advice, each without its full stop. */
+static GPtrArray *statements_of(const char *text)
+{
+    static const char advice[] =
+        "^(To|For|Set|Run|Use|See|Try|Give|Raise|Lower|Lengthen|Change|Compare|Repeat|Unless) ";
+    GPtrArray *statements = g_ptr_array_new_with_free_func(g_free);
+    g_auto(GStrv) sentences = g_regex_split_simple("\\.( (?=[A-Z])|$)", text, G_REGEX_RAW, 0);
+    for (char **s = sentences; *s; s++)
+        if (**s && **s != ' ' && !g_regex_match_simple(advice, *s, G_REGEX_RAW, 0))
+            g_ptr_array_add(statements, g_strdup(*s));
+    return statements;
+}
+
+static void append_statement(GString *out, const char *statement)
+{
+    g_string_append_printf(out, "%s%c%s.", out->len > 0 ? " " : "", g_ascii_toupper(*statement),
+                           statement + 1);
+}
+
+char *analysis_without_advice(const char *sentences)
+{
+    GString *out = g_string_new(NULL);
+    g_autoptr(GPtrArray) statements = statements_of(sentences);
+    ANALYSIS_EACH(const char, statement, statements)
+        append_statement(out, statement);
+    return g_string_free(out, FALSE);
+}
+
+/* The first letter is skipped, since notes begin in lower case. */
+static bool repeats_any(const char *statement, const GPtrArray *told)
+{
+    ANALYSIS_EACH(const char, earlier, told)
+        if (strstr(statement, earlier + 1))
+            return true;
+    return false;
+}
+
+char *analysis_compare_caveats(const analysis_comparison *c)
+{
+    g_autoptr(GPtrArray) told = statements_of(c->unreliable->str);
+    if (c->fluid)
+        g_ptr_array_add(told, g_strdup(c->fluid));
+    if (c->sample)
+        g_ptr_array_add(told, g_strdup(c->sample));
+    GString *out = g_string_new(NULL);
+    ANALYSIS_EACH(const char, note, c->notes) {
+        g_autoptr(GPtrArray) statements = statements_of(note);
+        ANALYSIS_EACH(const char, statement, statements)
+            if (!analysis_note_is_of_selection(note) && !repeats_any(statement, told))
+                append_statement(out, statement);
+    }
+    return g_string_free(out, FALSE);
+}
