@@ -97,6 +97,11 @@ void analysis_loss_json(const analysis_loss *line, GString *out)
  * at any number of packets, so with one, any drop counts. */
 guint analysis_runs_with_full_queue(analysis_results *r, const char *ids)
 {
+    /* Table `loss` includes the warm-up. Runs of an earlier release have no other table. */
+    const char *after_warm_up = !analysis_has_table(r, "measured_loss") ? "1"
+        : "coalesce((SELECT max(m.cause = l.cause AND m.packets > 0) FROM measured_loss m"
+          " WHERE m.run_id = l.run_id), (SELECT value > 0 FROM metric WHERE run_id = l.run_id"
+          " AND node_id IS NULL AND name = 'lost_packets'), 1)";
     g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
         "SELECT count(DISTINCT n.run_id) FROM node n"
         " LEFT JOIN metric peak ON peak.run_id = n.run_id AND peak.node_id = n.node_id"
@@ -105,14 +110,13 @@ guint analysis_runs_with_full_queue(analysis_results *r, const char *ids)
         "  AND own.key = 'home-agent ' || n.name || '.queue-limit'"
         " LEFT JOIN run_param common ON common.run_id = n.run_id"
         "  AND common.key = 'home-agents.queue-limit'"
-        " LEFT JOIN run_param bytes ON bytes.run_id = n.run_id"
-        "  AND bytes.key = 'home-agents.queue-limit-bytes'"
         " WHERE n.run_id IN (%s) AND n.kind = 'home-agent'"
         "  AND (peak.value >= nullif(CAST(coalesce(own.value, common.value) AS REAL), 0)"
-        "   OR (n.run_id, n.node_id) IN (SELECT run_id, node_id FROM loss"
-        "    WHERE run_id IN (%s) AND cause = 'queue-full')"
-        "   AND (coalesce(bytes.value, 'unlimited') <> 'unlimited'"
-        "    OR coalesce(peak.value >= CAST(coalesce(own.value, common.value) AS REAL), 1)))",
-        ids, ids);
+        "   OR (n.run_id, n.node_id) IN (SELECT run_id, node_id FROM loss l"
+        "    WHERE run_id IN (%s) AND cause = 'queue-full' AND %s)"
+        "   AND (peak.value IS NULL OR n.run_id IN (SELECT run_id FROM run_param"
+        "    WHERE run_id IN (%s) AND value <> 'unlimited' AND (key GLOB"
+        "    'home-agent*.queue-limit-bytes' OR key GLOB 'site *.agent-queue-limit*'))))",
+        ids, ids, after_warm_up, ids);
     return analysis_row(r, s) ? (guint)sqlite3_column_int(s, 0) : 0;
 }
