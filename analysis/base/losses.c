@@ -108,15 +108,19 @@ guint analysis_runs_with_full_queue(analysis_results *r, const char *ids)
         "  AND peak.name = 'peak_queue_packets'"
         " LEFT JOIN run_param own ON own.run_id = n.run_id"
         "  AND own.key = 'home-agent ' || n.name || '.queue-limit'"
+        " LEFT JOIN site at ON at.run_id = n.run_id AND at.node_id = n.node_id"
+        " LEFT JOIN run_param of_site ON of_site.run_id = n.run_id"
+        "  AND of_site.key = 'site ' || at.site || '.agent-queue-limit'"
         " LEFT JOIN run_param common ON common.run_id = n.run_id"
         "  AND common.key = 'home-agents.queue-limit'"
         " WHERE n.run_id IN (%s) AND n.kind = 'home-agent'"
-        "  AND (peak.value >= nullif(CAST(coalesce(own.value, common.value) AS REAL), 0)"
+        "  AND (peak.value >= nullif(CAST(coalesce(nullif(own.value, 'default'),"
+        "   nullif(of_site.value, 'default'), common.value) AS REAL), 0)"
         "   OR (n.run_id, n.node_id) IN (SELECT run_id, node_id FROM loss l"
         "    WHERE run_id IN (%s) AND cause = 'queue-full' AND %s)"
         "   AND (peak.value IS NULL OR n.run_id IN (SELECT run_id FROM run_param"
         "    WHERE run_id IN (%s) AND value <> 'unlimited' AND (key GLOB"
-        "    'home-agent*.queue-limit-bytes' OR key GLOB 'site *.agent-queue-limit*'))))",
+        "    'home-agent*.queue-limit-bytes' OR key GLOB 'site *.agent-queue-limit-bytes'))))",
         ids, ids, after_warm_up, ids);
     return analysis_row(r, s) ? (guint)sqlite3_column_int(s, 0) : 0;
 }
