@@ -99,11 +99,10 @@ static const char *attribution_note(analysis_results *r, const char *ids)
                                             " AND name = 'failure_nodes_unattributed'", ids);
     if (!(nodes > 0))
         return NULL;
-    return analysis_print("Outages omit interruptions of over 5 s whose cause is unknown (up to "
-                          "%.0f node%s in a run), because the network had interruptions or heavy "
-                          "loss even before the failure. To measure the failure alone, remove "
-                          "those first, for example by lowering the load", nodes,
-                          nodes == 1 ? "" : "s");
+    return analysis_print("Outages omit interruptions whose cause is unknown (up to %.0f node%s in "
+                          "a run), since the network was impaired even before the failure. To "
+                          "measure the failure alone, lower the load or remove other losses",
+                          nodes, nodes == 1 ? "" : "s");
 }
 
 static const char *with_attribution(analysis_results *r, const char *ids, const char *coarse)

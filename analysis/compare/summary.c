@@ -156,6 +156,10 @@ static const char *marked_cell_text(const table *t, const analysis_runs *runs,
 {
     const char *some = as->name ? analysis_runs_mark(v->n, runs->run_ids->len) : "";
     bool bound = v->n > 0 && analysis_runs_give_lower_bound(t->results, runs, as);
+    const double below_s = t->style->brief && v->n > 0 && !bound
+        ? analysis_unresolved_below_s(t->results, runs->ids, as, v->mean) : 0;
+    if (below_s > 0)
+        return analysis_unresolved_text(below_s);
     return analysis_print("%s%s%s", bound ? analysis_bound_mark(t->style) : "",
                           *some ? analysis_value_text(as->unit, v->mean) : cell_text(t, as, v),
                           some);
@@ -562,6 +566,9 @@ static void put_summary_notes(analysis_results *r, const char *ids, const analys
     for (guint i = notes->len; style->told && i-- > 0;)
         if (g_hash_table_find(style->told, is_end_of_note, g_ptr_array_index(notes, i)))
             g_ptr_array_remove_index(notes, i);
+    const char *coarse = style->brief ? analysis_outage_accuracy_note(r, ids) : NULL;
+    if (coarse)
+        g_ptr_array_insert(notes, 0, g_strdup_printf("%c%s", g_ascii_tolower(*coarse), coarse + 1));
     if (notes->len > 0 || style->brief)
         g_string_append(out, "\n");
     for (guint i = 0; i < notes->len && i < MAX_NOTES; i++) {
@@ -620,7 +627,7 @@ static void put_brief_tables(table *whole)
 static void put_failure_remarks(const table *t)
 {
     const char *estimates = analysis_estimate_note(t->results, t->ids);
-    if (estimates)
+    if (estimates && !t->style->brief)
         analysis_format_wrap(t->out, analysis_print("%s.", estimates));
     for (guint i = 0; i < t->n; i++) {
         const analysis_runs *runs = t->columns[i];
@@ -640,7 +647,7 @@ static void put_failure_remarks(const table *t)
         analysis_format_wrap(t->out, analysis_print("The mean outages do not show how fast nodes "
                                                     "recover, since %s.", mixed));
     const char *coarse = analysis_outage_accuracy_note(t->results, t->ids);
-    if (coarse)
+    if (coarse && !t->style->brief)     /* the short form has it among its notes */
         analysis_format_wrap(t->out, analysis_print("%s.", coarse));
 }
 

@@ -72,19 +72,6 @@ double analysis_setting_s(analysis_results *r, int64_t run_id, const char *key)
     return analysis_row(r, s) ? sqlite3_column_double(s, 0) : 0;
 }
 
-double analysis_agent_limit(analysis_results *r, int64_t run_id, int64_t agent, const char *key,
-                            const char *site_key)
-{
-    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, agent, key,
-        "WITH keys(rank, key) AS (SELECT 1, 'home-agent ' || name || '.' || ?3 FROM node"
-        "  WHERE run_id = ?1 AND node_id = ?2"
-        " UNION ALL SELECT 2, 'site ' || site || '.%s' FROM site WHERE run_id = ?1 AND node_id = ?2"
-        " UNION ALL SELECT 3, 'home-agents.' || ?3)"
-        " SELECT iif(value = 'unlimited', 0, quantity(value)) FROM keys CROSS JOIN run_param"
-        " USING (key) WHERE run_id = ?1 AND value <> 'default' ORDER BY rank LIMIT 1", site_key);
-    return analysis_row(r, s) ? sqlite3_column_double(s, 0) : 0;
-}
-
 bool analysis_setting_is(analysis_results *r, int64_t run_id, const char *key, const char *value)
 {
     g_autofree char *recorded = analysis_recorded(r, run_id, key);

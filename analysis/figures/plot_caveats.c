@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "analysis/base/agent_limit.h"
 #include "analysis/base/format.h"
 #include "analysis/base/hazards.h"
 #include "analysis/base/idle_failure.h"
@@ -107,18 +108,30 @@ void analysis_plot_tell_outage_mix(analysis_plot *p, const analysis_runs *runs,
         analysis_plot_warn(p, "These outages do not show how fast nodes recover, since %s", reason);
 }
 
+/* SQL for VALUES: the id and the max-bindings of each agent, and a row that matches no agent. */
+static char *binding_limits_of(analysis_results *r, int64_t run_id)
+{
+    GString *rows = g_string_new("(NULL, 0)");
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
+        "SELECT node_id FROM node WHERE run_id = ?1 AND kind = 'home-agent'");
+    while (analysis_row(r, s)) {
+        const int agent = sqlite3_column_int(s, 0);
+        const double most = analysis_agent_limit(r, run_id, agent, "max-bindings", "max-bindings");
+        if (most > 0)
+            g_string_append_printf(rows, ", (%d, %.0f)", agent, most);
+    }
+    return g_string_free(rows, FALSE);
+}
+
 const char *analysis_plot_full_tables(analysis_plot *p, int64_t run_id)
 {
+    g_autofree char *limits = binding_limits_of(p->results, run_id);
     g_autoptr(sqlite3_stmt) s = analysis_query(p->results, run_id,
-        "WITH agent AS MATERIALIZED (SELECT node_id, CAST(coalesce("
-        "  (SELECT value FROM run_param WHERE run_id = ?1"
-        "   AND key = 'home-agent ' || node.name || '.max-bindings'),"
-        "  (SELECT value FROM run_param WHERE run_id = ?1 AND key = 'home-agents.max-bindings'))"
-        "  AS INTEGER) AS most FROM node WHERE run_id = ?1 AND kind = 'home-agent')"
+        "WITH agent(node_id, most) AS MATERIALIZED (VALUES %s)"
         " SELECT count(DISTINCT node_id), avg(coalesce(bindings, 0)), avg(mn_count)"
         " FROM ha_sample JOIN agent USING (node_id)"
         " LEFT JOIN stale_binding USING (run_id, t_ns, node_id)"
-        " WHERE run_id = ?1 AND most > 0 AND mn_count >= most AND t_ns >= %.0f",
+        " WHERE run_id = ?1 AND mn_count >= most AND t_ns >= %.0f", limits,
         1e9 * analysis_warm_up_s(p->results, run_id));
     const char *text = NULL;
     while (analysis_row(p->results, s)) {

@@ -5,6 +5,7 @@
 
 #include <math.h>
 
+#include "analysis/base/agent_limit.h"
 #include "analysis/base/decisions.h"
 #include "analysis/explain/explain.h"
 #include "analysis/base/json.h"

@@ -1,0 +1,10 @@
+/* Reads the limits that an agent had in a run. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/base/results.h"
+
+/* An agent's own value of a limit, such as `max-bindings`, else that of its site, else the common
+ * one; 0 if it has no limit. site_key is the name of the key in [site NAME]. */
+double analysis_agent_limit(analysis_results *results, int64_t run_id, int64_t agent,
+                            const char *key, const char *site_key);
