@@ -26,7 +26,8 @@ static const GArray *causes(void)
     for (char **name = names; *name; name++) {
         analysis_cause c = {*name, g_key_file_get_string(file, *name, "words", NULL),
                             g_key_file_get_string(file, *name, "where", NULL),
-                            g_key_file_get_string(file, *name, "advice", NULL)};
+                            g_key_file_get_string(file, *name, "advice", NULL),
+                            g_key_file_get_string(file, *name, "row", NULL)};
         g_array_append_val(read, c);
     }
     g_free(names);
@@ -47,6 +48,15 @@ const char *analysis_cause_words(const char *cause)
         if (strcmp(c->name, cause) == 0)
             return c->words;
     return cause;
+}
+
+const char *analysis_cause_row(const char *cause)
+{
+    const analysis_cause *c;
+    for (size_t i = 0; (c = analysis_cause_at(i)) != NULL; i++)
+        if (g_strcmp0(c->name, cause) == 0)
+            return c->row;
+    return NULL;
 }
 
 static void loss_add(GPtrArray *lines, analysis_loss_kind kind, const char *cause,

@@ -36,9 +36,12 @@ typedef struct analysis_cause {
     const char *words;          /* as in tables */
     const char *where;          /* where and why it happens */
     const char *advice;
+    const char *row;            /* the label that scripts expect, if not `words`; or NULL */
 } analysis_cause;
 
 /* NULL past the last. */
 const analysis_cause *analysis_cause_at(size_t i);
 /* The `words` of a cause; an unknown cause is returned unchanged. */
 const char *analysis_cause_words(const char *cause);
+/* The `row` of a cause. NULL if it has none, or if `cause` is NULL. */
+const char *analysis_cause_row(const char *cause);

@@ -376,8 +376,11 @@ static void put_summary_losses(table *t)
     ANALYSIS_EACH(const analysis_loss, line, lines) {
         for (guint i = 0; i < t->n; i++)
             values[i] = analysis_loss_value(t->results, t->columns[i], line);
-        g_autofree char *label = g_strdup_printf("  %s", line->words);
+        const char *expected = t->style->details ? NULL : analysis_cause_row(line->cause);
+        g_autofree char *label = g_strdup_printf("  %s", expected ? expected : line->words);
         put_summary_row(t, label, &count, NAN, values);
+        if (expected)
+            g_string_append_printf(t->out, "    (%s)\n", line->words);
         if (line->kind == ANALYSIS_LOSS_ALL)
             put_counted_losses(t, values);
     }

@@ -109,7 +109,7 @@ void analysis_plot_tell_outage_mix(analysis_plot *p, const analysis_runs *runs,
 }
 
 /* SQL for VALUES: the id and the max-bindings of each agent, and a row that matches no agent. */
-static char *binding_limits_of(analysis_results *r, int64_t run_id)
+static char *binding_limit_rows(analysis_results *r, int64_t run_id)
 {
     GString *rows = g_string_new("(NULL, 0)");
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
@@ -125,7 +125,7 @@ static char *binding_limits_of(analysis_results *r, int64_t run_id)
 
 const char *analysis_plot_full_tables(analysis_plot *p, int64_t run_id)
 {
-    g_autofree char *limits = binding_limits_of(p->results, run_id);
+    g_autofree char *limits = binding_limit_rows(p->results, run_id);
     g_autoptr(sqlite3_stmt) s = analysis_query(p->results, run_id,
         "WITH agent(node_id, most) AS MATERIALIZED (VALUES %s)"
         " SELECT count(DISTINCT node_id), avg(coalesce(bindings, 0)), avg(mn_count)"
