@@ -35,6 +35,9 @@ static const omission omissions[] = {
     /* A queue without a limit loses nothing, however much it fails to deliver. */
     {"^(loss_ratio|lost_packets)$", "in_flight_packets", .all = "sent_packets", .matters = 0.05,
      .censored = true, .predicate = "leaves more packets queued at the end"},
+    /* A queue that is still growing has not reached its peak. */
+    {"^peak_queue_", "in_flight_packets", .all = "sent_packets", .matters = 0.05,
+     .censored = true, .predicate = "leaves more packets queued at the end"},
     {"^(failure_outage_(mean|median|p99)|takeover_time)", "failure_outages_unfinished",
      .all = "failure_outages", .matters = 0.01, .censored = true, .cases = ANALYSIS_OUTAGES,
      .predicate = "leaves more outages unfinished"},
@@ -97,12 +100,14 @@ static double tolerated_share(const analysis_metric_row *row)
 
 /* Returns the censored share above which a metric is a lower bound. For loss, the limit falls to
  * the loss ratio itself, but not below LEAST_BACKLOG: a loss of 0.2 % says little if 4 % of the
- * packets are still queued. */
+ * packets are still queued. Nor do the peak queue and the tail of the delay. */
 static double censored_limit(const omission *o, const analysis_metric_row *row,
                              const analysis_means *means)
 {
     static const double LEAST_BACKLOG = 0.02;      /* a short run has 1 % in flight anyway */
     const double usual = fmax(tolerated_share(row), o->matters);
+    if (g_regex_match_simple("^(peak_queue_|delay_(p99|max))", row->name, 0, 0))
+        return LEAST_BACKLOG;
     if (strcmp(row->name, "loss_ratio") != 0 && strcmp(row->name, "lost_packets") != 0)
         return usual;
     return fmin(usual, fmax(LEAST_BACKLOG, means->mean(means->of, "loss_ratio")));

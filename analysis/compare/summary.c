@@ -8,6 +8,7 @@
 
 #include "analysis/base/agent_tables.h"
 #include "analysis/base/clock.h"
+#include "analysis/base/defaults.h"
 #include "analysis/base/distribution.h"
 #include "analysis/compare/compare.h"
 #include "analysis/base/losses.h"
@@ -572,6 +573,9 @@ static void put_summary_notes(analysis_results *r, const char *ids, const analys
     const char *coarse = style->brief ? analysis_outage_accuracy_note(r, ids) : NULL;
     if (coarse)
         g_ptr_array_insert(notes, 0, g_strdup_printf("%c%s", g_ascii_tolower(*coarse), coarse + 1));
+    const char *changed = analysis_changed_defaults_note(r, ids);
+    if (changed)
+        g_ptr_array_add(notes, g_strdup_printf("%c%s", g_ascii_tolower(*changed), changed + 1));
     if (notes->len > 0 || style->brief)
         g_string_append(out, "\n");
     for (guint i = 0; i < notes->len && i < MAX_NOTES; i++) {
