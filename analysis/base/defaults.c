@@ -25,6 +25,15 @@ bool analysis_is_in_label(const char *key, const char *value, const char *label)
     return !*value || g_strv_contains((const char *const *)words, value);
 }
 
+bool analysis_is_idle_profile(analysis_results *r, int64_t run_id, const char *key)
+{
+    return g_strcmp0(key, "policy.profile") == 0 && !analysis_any(r,
+        "SELECT 1 FROM run_param WHERE run_id = %" G_GINT64_FORMAT " AND ("
+        "key = 'policy.name' AND value NOT IN ('static-dhaad', 'oracle')"
+        " OR key = 'system.kind' AND value <> 'none' OR key GLOB 'threat *.kind'"
+        " OR (key GLOB 'failure *.kind' OR key GLOB 'home-agent *.fail') AND value <> '')", run_id);
+}
+
 /* A key of [policy] with a value other than its default. */
 typedef struct changed_key {
     const char *text;           /* "policy.margin = 40 %", interned */
@@ -53,7 +62,8 @@ static GArray *changed_keys_of(analysis_results *r, const char *ids)
     while (analysis_row(r, s)) {
         const char *key = analysis_column(s, 0), *value = analysis_column(s, 1);
         const char *policy = analysis_column(s, 2);
-        if (!key || !value || !policy || analysis_is_in_label(key, value, policy))
+        if (!key || !value || !policy || analysis_is_in_label(key, value, policy) ||
+            analysis_is_idle_profile(r, sqlite3_column_int64(s, 3), key))
             continue;
         g_autofree char *usual = known.of(r, sqlite3_column_int64(s, 3), key);
         if (usual && g_strcmp0(usual, value) != 0)

@@ -77,6 +77,14 @@ static bool is_diluted(outage_sum more, outage_sum fewer)
     return mean_gain > ANALYSIS_TRIFLE_PERCENT / 100.0 && total_gain < mean_gain / 2;
 }
 
+/* Tables show the mean of the runs' means, which may rank two sets of runs the other way round than
+ * the mean of all their outages. */
+static double tabulated_mean_s(analysis_results *results, const char *ids)
+{
+    return analysis_metric(results, &(analysis_runs){.ids = (char *)ids},
+                           "failure_outage_mean").mean;
+}
+
 const char *analysis_outage_mix_reason(analysis_results *results, const char *ids,
                                        const char *other_ids)
 {
@@ -87,6 +95,7 @@ const char *analysis_outage_mix_reason(analysis_results *results, const char *id
                "time)";
     const outage_sum own = outages_per_run(results, ids);
     const outage_sum other = outages_per_run(results, other_ids);
-    return is_diluted(own, other) || is_diluted(other, own)
+    const bool is_own_lower = tabulated_mean_s(results, ids) < tabulated_mean_s(results, other_ids);
+    return (is_own_lower ? is_diluted(own, other) : is_diluted(other, own))
         ? "the lower mean comes with far more outages (compare failure_outages too)" : NULL;
 }

@@ -18,9 +18,13 @@ static GPtrArray *statements_of(const char *text)
         "^(To|For|Set|Run|Use|See|Try|Give|Raise|Lower|Lengthen|Change|Compare|Repeat|Unless) ";
     GPtrArray *statements = g_ptr_array_new_with_free_func(g_free);
     g_auto(GStrv) sentences = g_regex_split_simple("\\.( (?=[A-Z])|$)", text, G_REGEX_RAW, 0);
-    for (char **s = sentences; *s; s++)
+    for (char **s = sentences; *s; s++) {
+        char *command = strstr(*s, "; `mip6sim ");      /* a clause of advice */
+        if (command)
+            *command = '\0';
         if (**s && **s != ' ' && !g_regex_match_simple(advice, *s, G_REGEX_RAW, 0))
             g_ptr_array_add(statements, g_strdup(*s));
+    }
     return statements;
 }
 
@@ -51,6 +55,7 @@ static bool repeats_any(const char *statement, const GPtrArray *told)
 char *analysis_compare_caveats(const analysis_comparison *c)
 {
     g_autoptr(GPtrArray) told = statements_of(c->unreliable->str);
+    g_ptr_array_add(told, g_strdup("the results are unreliable: "));    /* the caption has all */
     if (c->fluid)
         g_ptr_array_add(told, g_strdup(c->fluid));
     if (c->sample)

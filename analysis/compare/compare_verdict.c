@@ -289,14 +289,6 @@ static bool has_small_difference(const verdict *v)
     return false;
 }
 
-static bool has_significant_cost(const verdict *v)
-{
-    ANALYSIS_EACH(const analysis_compared, m, v->c->metrics)
-        if (is_cost(v, m) && analysis_differs(v->c, m, v->policy))
-            return true;
-    return false;
-}
-
 /* Write the improvements, then the drawbacks; the other way round if the policy loses far more
  * packets. */
 static void put_changes(const verdict *v)
@@ -315,14 +307,10 @@ static void put_changes(const verdict *v)
     put_sentence(v, who, first);
     put_sentence(v, first->len ? "But it" : who, second);
     put_sentence(v, first->len + second->len ? "It" : who, cost);
-    if (is_open && cost->len > 0 && !has_significant_cost(v))
-        analysis_format_wrap(v->out, "That cost is not significant.");
     if (is_open || first->len + second->len > 0)
         return;
-    const char *start = cost->len == 0 ? "No" : has_significant_cost(v) ? "No other"
-                      : "That cost is not significant, and no other";
     analysis_format_wrap(v->out, analysis_print(
-        "%s metric is significantly better or worse%s.", start,
+        "%s metric is significantly better or worse%s.", cost->len == 0 ? "No" : "No other",
         has_small_difference(v) ? " by enough to matter" : ""));
 }
 
@@ -395,7 +383,9 @@ void analysis_compare_verdict(const analysis_comparison *c, guint policy, bool b
         put_not_counted(&v);
         put_verdict_list(&v, "Different, neither better nor worse", other);
         const gsize start = out->len;
-        put_verdict_list(&v, "Not significant", unsure);
+        /* With more pairs, each entry says how many replications it needs. */
+        put_verdict_list(&v, c->pairs->len >= ANALYSIS_PILOT_PAIRS ? "Not significant"
+            : analysis_print("Not significant with only %u replications", c->pairs->len), unsure);
         const char *assumption = analysis_compare_assumption(out->str + start);
         if (assumption)
             analysis_format_wrap(out, assumption);

@@ -87,6 +87,17 @@ bool analysis_compare_possible(const analysis_comparison *c, analysis_way *out)
     return out->known;
 }
 
+/* The confidence interval of the gap includes 0. The two loads let the reader see whether the gap
+ * is small or the replications are few. */
+static void put_uncertain_gap(const analysis_comparison *c, size_t n, GString *out)
+{
+    const analysis_compare_side plain = {c, static_dhaad_of(c)};
+    g_string_append_printf(out, "    n/a: gap (%.1f %% to %.1f %%) uncertain with %zu run%s",
+                           100 * analysis_compare_mean(&plain, "peak_load"),
+                           100 * analysis_compare_mean(&plain, "peak_load_lpt"), n,
+                           n == 1 ? "" : "s");
+}
+
 void analysis_compare_way_text(const analysis_comparison *c, const analysis_style *style,
                                GString *out)
 {
@@ -107,9 +118,10 @@ void analysis_compare_way_text(const analysis_comparison *c, const analysis_styl
             g_string_append_printf(out, "%7.1f %%", 100 * way.share);
         else if (way.busier)
             g_string_append(out, "    n/a: the agents have more traffic to share");
+        else if (way.lossy)
+            g_string_append(out, "    n/a: more packets are lost");
         else
-            g_string_append(out, way.lossy ? "    n/a: more packets are lost"
-                                           : "    n/a: " STATIC " may be optimal already");
+            put_uncertain_gap(c, way.n, out);
         if (way.interval.known)
             g_string_append_printf(out, " [%.1f, %.1f]", 100 * way.interval.low,
                                    100 * way.interval.high);

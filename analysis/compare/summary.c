@@ -647,12 +647,15 @@ static void put_failure_remarks(const table *t)
             t->ids))
         analysis_format_wrap(t->out, "Nodes hit by failures, and nodes without loss, count once "
                                      "for each failure.");
-    const char *mixed = NULL;
-    for (guint i = 1; i < t->n && !mixed; i++)
-        mixed = analysis_outage_mix_reason(t->results, t->columns[0]->ids, t->columns[i]->ids);
-    if (mixed)
-        analysis_format_wrap(t->out, analysis_print("The mean outages do not show how fast nodes "
-                                                    "recover, since %s.", mixed));
+    for (guint i = 1; i < t->n; i++) {
+        const analysis_runs *first = t->columns[0], *other = t->columns[i];
+        const char *mixed = analysis_outage_mix_reason(t->results, first->ids, other->ids);
+        if (!mixed)
+            continue;
+        analysis_format_wrap(t->out, analysis_print("The mean outages of %s and %s do not show "
+            "which recovers faster, since %s.", first->policy, other->policy, mixed));
+        break;
+    }
     const char *coarse = analysis_outage_accuracy_note(t->results, t->ids);
     if (coarse && !t->style->brief)     /* the short form has it among its notes */
         analysis_format_wrap(t->out, analysis_print("%s.", coarse));

@@ -195,7 +195,8 @@ GPtrArray *analysis_report_settings(const analysis_page *page)
         const char *key = analysis_column(s, 0), *value = analysis_column(s, 1);
         const char *policy = analysis_column(s, 2);
         if (!key || !value || !policy || g_regex_match(described, key, 0, NULL) ||
-            analysis_is_in_label(key, value, policy) || is_varied_key(varied, key))
+            analysis_is_in_label(key, value, policy) || is_varied_key(varied, key) ||
+            analysis_is_idle_profile(page->results, sqlite3_column_int64(s, 3), key))
             continue;
         g_autofree char *usual = defaults.of && !g_regex_match(defining, key, 0, NULL)
             ? defaults.of(page->results, sqlite3_column_int64(s, 3), key) : NULL;
