@@ -34,8 +34,8 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
  *
  * A `variant` is a policy with its settings. The distance of a replication is the sum of its
  * squared deviations from the means, in units of the variance. It is rounded, so that ties do not
- * depend on the order of additions. A difference is `clear` if its mean exceeds about two standard
- * errors. */
+ * depend on the order of additions. Before the distance counts the `weight` of the pairs of
+ * variants whose order in loss the replication reverses: the sum of their mean differences. */
 #define REPLICATIONS \
     "WITH me AS (SELECT policy, config_sha256, seed, code_version, " WORLD " AS world FROM run" \
     "  WHERE run_id = ?1)," \
@@ -57,13 +57,12 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
     " pair AS (SELECT replication, a.variant || ' ' || b.variant AS two, a.value - b.value AS x" \
     "  FROM deviation a JOIN deviation b USING (replication, name)" \
     "  WHERE name = 'loss_ratio' AND a.variant < b.variant)," \
-    " clear AS (SELECT two, avg(x) AS mean FROM pair GROUP BY 1" \
-    "  HAVING (count(x) + 3) * avg(x) * avg(x) > 4 * avg(x * x))," \
-    " reversed AS (SELECT replication, total(x * mean < 0) AS pairs FROM pair" \
-    "  JOIN clear USING (two) GROUP BY 1)" \
+    " usual AS (SELECT two, avg(x) AS mean FROM pair GROUP BY 1)," \
+    " reversed AS (SELECT replication, round(total(abs(mean) * (x * mean < 0)), 12) AS weight" \
+    "  FROM pair JOIN usual USING (two) GROUP BY 1)" \
     " SELECT own.run_id, replication, count(*) OVER () FROM own JOIN common USING (replication)" \
     " LEFT JOIN distance USING (replication) LEFT JOIN reversed USING (replication)" \
-    " ORDER BY coalesce(pairs, 0), far NULLS LAST, replication"
+    " ORDER BY coalesce(weight, 0), far NULLS LAST, replication"
 
 analysis_typical analysis_typical_of(analysis_results *r, const char *peers, int64_t run_id)
 {
@@ -81,6 +80,5 @@ const char *analysis_typical_words(const analysis_typical *t)
         return "the only one that all policies have";
     if (t->of == 2)             /* both are equally far from their mean */
         return "one of 2";
-    return analysis_print("the most typical of %u in each policy's loss, overload and delay",
-                          t->of);
+    return analysis_print("the most typical of %u in ranking, loss, overload and delay", t->of);
 }

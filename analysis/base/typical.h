@@ -1,7 +1,7 @@
 /* The replication that figures, `watch` and `explain` show: the one in which loss, overload and
- * delay are closest to their means, summed over all policies. A replication that reverses a clear
- * difference in loss between two policies comes last. All policies show the same replication, so
- * they have the same traffic and movement.
+ * delay are closest to their means, summed over all policies. A replication that reverses the
+ * order of two policies' mean loss comes last. All policies show the same replication, so they
+ * have the same traffic and movement.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -18,5 +18,5 @@ typedef struct analysis_typical {
 char *analysis_typical_peers(analysis_results *results, const GArray *run_ids);
 /* The typical one among the replications of run_id, which is one of `peers`. */
 analysis_typical analysis_typical_of(analysis_results *results, const char *peers, int64_t run_id);
-/* "the most typical of 20 in each policy's loss, overload and delay". */
+/* "the most typical of 20 in ranking, loss, overload and delay". */
 const char *analysis_typical_words(const analysis_typical *typical);

@@ -5,6 +5,7 @@
 
 #include "analysis/base/samples.h"
 #include "analysis/figures/plot_draw.h"
+#include "analysis/figures/unserved.h"
 
 typedef struct series {
     const char *label;          /* of the y axis */
@@ -28,6 +29,7 @@ typedef struct agents {
     GArray *order;              /* indexes of agents in the order of drawing, grey lines first */
     int n_named;
     double highest;             /* upper bound of the values that are drawn */
+    analysis_unserved *unserved;    /* NULL for queues */
 } agents;
 
 enum { PANEL_GAP = 14 };        /* pixels between a panel and the next heading */
@@ -39,8 +41,6 @@ const analysis_agent_samples *analysis_time_agent(const agents *a, guint g, guin
 /* Choose the agents that have a name in the n panels from `first` on. */
 void analysis_time_choose_agents(analysis_plot *p, const series *s, agents *a, guint first,
                                  guint n);
-/* Draw lines at the start and end of the run's failures, in the following panels. */
-void analysis_time_mark_failures(analysis_plot *p, int64_t run);
 /* Append the data block of agent i in group g, and raise *most to its largest value. Returns the
  * number of samples. */
 int analysis_time_put_samples(analysis_plot *p, const series *s, const agents *a, guint g, guint i,

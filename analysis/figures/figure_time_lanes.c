@@ -6,6 +6,7 @@
 
 #include "analysis/base/format.h"
 #include "analysis/figures/drain.h"
+#include "analysis/figures/failure_marks.h"
 #include "analysis/figures/figure_time.h"
 #include "analysis/figures/overflow_marks.h"
 
@@ -135,13 +136,29 @@ static const char *peak_line(analysis_plot *p, int64_t run_id, const analysis_ag
                           analysis_warm_up_s(p->results, run_id), peak);
 }
 
+/* The loss in a panel's heading has all causes, so this says how much of it the red marks are. */
+static const char *overflow_words(analysis_plot *p, const char *id)
+{
+    if (!analysis_has_table(p->results, "measured_loss"))
+        return "";
+    const double share = analysis_number(p->results,
+        "SELECT (SELECT total(packets) FROM measured_loss WHERE run_id = %s"
+        " AND cause = 'queue-full') / value FROM metric WHERE run_id = %s"
+        " AND name = 'sent_packets' AND node_id IS NULL", id, id);
+    if (!(share > 0))
+        return "";
+    return share < 0.0005 ? "; under 0.1 % lost in full queues"
+        : analysis_print("; %.*f %% lost in full queues", share < 0.0995, 100 * share);
+}
+
 static void put_peak_heading(analysis_plot *p, int64_t run_id)
 {
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
     const double peak = analysis_time_peak(p, id);
     if (peak > 0)
-        analysis_plot_heading(p, analysis_print("peak queue of the run: %s packet%s",
-                                                analysis_format_count(peak), peak == 1 ? "" : "s"),
+        analysis_plot_heading(p, analysis_print("peak queue of the run: %s packet%s%s",
+                                                analysis_format_count(peak), peak == 1 ? "" : "s",
+                                                overflow_words(p, id)),
                               ANALYSIS_SMALL_FONT);
 }
 
@@ -185,7 +202,7 @@ void analysis_time_put_lanes(analysis_plot *p, const series *s, agents *a, guint
         const bool is_lowest = g + 1 == p->shown && lane + 1 == a->n_named;
         analysis_plot_panel(p, p->left, right, top + step * lane, step - LANE_GAP);
         if (lane == 0 && s->around)
-            analysis_time_mark_failures(p, a->panels[g].run_id);
+            analysis_plot_mark_failures(p, a->panels[g].run_id);
         if (lane == 0 || is_lowest)
             analysis_plot_time_axis(p, s->from_s, s->to_s, is_lowest);
         put_lane(p, s, a, g, i, most);

@@ -259,7 +259,7 @@ static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id)
     const char *label = plain;
     if (lost >= ANALYSIS_LEAST_LOSS || all.mean >= ANALYSIS_LEAST_LOSS) {
         label = analysis_print("%s, %.*f %% lost", label, lost < 0.0995, 100 * lost);
-        if (fabs(lost - all.mean) > 0.1 * all.mean + ANALYSIS_LEAST_LOSS / 2)
+        if (fabs(lost - all.mean) > fmax(0.1 * all.mean, 0.001))
             label = analysis_print("%s (mean of %zu runs: %.*f %%)", label, all.n,
                                    all.mean < 0.0995, 100 * all.mean);
     }

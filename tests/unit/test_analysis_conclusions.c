@@ -308,7 +308,7 @@ Test(analysis_conclusions, a_dead_agent_is_neither_loaded_nor_idle)
         g_autoptr(analysis_drawing) queue = figure(pairs[i][0]), nodes = figure(pairs[i][1]);
         SAYS(queue->script, "'ha1'.*\nset label 'failed'.*\nset arrow 100 from 40,");
         SAYS(nodes->script, "title 'ha1 \\(fails\\)'");
-        SAYS(nodes->data, "^39 60\n40 60\n40 NaN$");
+        SAYS(nodes->data, "^39 60\n40 0$");
     }
 }
 

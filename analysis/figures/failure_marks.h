@@ -1,0 +1,13 @@
+/* Vertical lines at the start and the end of failures, for figures over time.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/figures/plot_draw.h"
+
+/* The lines have two greys, because gnuplot gives arrows of one colour the same dashes. */
+#define ANALYSIS_FAILURE_START "lw 1.2 dt 1 lc rgb '#777777'"
+#define ANALYSIS_FAILURE_END "lw 1.2 dt 2 lc rgb '#888888'"
+
+/* Draws the lines of a run in the following panels, in place of all earlier arrows. */
+void analysis_plot_mark_failures(analysis_plot *plot, int64_t run_id);
