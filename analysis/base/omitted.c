@@ -7,6 +7,9 @@
 
 #include "analysis/base/format.h"
 
+/* The share of queued packets that matters. A short run has 1 % in flight anyway. */
+static const double LEAST_BACKLOG = 0.02;
+
 typedef struct omission {
     const char *metrics;        /* a regular expression for the metrics that omit the cases */
     const char *omitted;        /* the metric that counts omitted cases */
@@ -34,9 +37,6 @@ static const omission omissions[] = {
      .predicate = "leaves more packets queued at the end"},
     /* A queue without a limit loses nothing, however much it fails to deliver. */
     {"^(loss_ratio|lost_packets)$", "in_flight_packets", .all = "sent_packets", .matters = 0.05,
-     .censored = true, .predicate = "leaves more packets queued at the end"},
-    /* A queue that is still growing has not reached its peak. */
-    {"^peak_queue_", "in_flight_packets", .all = "sent_packets", .matters = 0.05,
      .censored = true, .predicate = "leaves more packets queued at the end"},
     {"^(failure_outage_(mean|median|p99)|takeover_time)", "failure_outages_unfinished",
      .all = "failure_outages", .matters = 0.01, .censored = true, .cases = ANALYSIS_OUTAGES,
@@ -100,14 +100,11 @@ static double tolerated_share(const analysis_metric_row *row)
 
 /* Returns the censored share above which a metric is a lower bound. For loss, the limit falls to
  * the loss ratio itself, but not below LEAST_BACKLOG: a loss of 0.2 % says little if 4 % of the
- * packets are still queued. Nor do the peak queue and the tail of the delay. */
+ * packets are still queued. */
 static double censored_limit(const omission *o, const analysis_metric_row *row,
                              const analysis_means *means)
 {
-    static const double LEAST_BACKLOG = 0.02;      /* a short run has 1 % in flight anyway */
     const double usual = fmax(tolerated_share(row), o->matters);
-    if (g_regex_match_simple("^(peak_queue_|delay_(p99|max))", row->name, 0, 0))
-        return LEAST_BACKLOG;
     if (strcmp(row->name, "loss_ratio") != 0 && strcmp(row->name, "lost_packets") != 0)
         return usual;
     return fmin(usual, fmax(LEAST_BACKLOG, means->mean(means->of, "loss_ratio")));
@@ -133,6 +130,28 @@ static bool censoring_bounds(analysis_results *results, const analysis_cases *ca
            analysis_survival_of(results, cases).tail > needed_survival(row);
 }
 
+/* SQL: a metric of the run `run`. */
+#define RUN_METRIC(NAME) \
+    "(SELECT value FROM metric m WHERE m.run_id = run.run_id AND m.node_id IS NULL" \
+    " AND m.name = '" NAME "')"
+
+/* Did a run end with a backlog at its agents, and with a queue near its peak that has never
+ * overflowed? That queue may still be growing, and with it the longest delays. */
+static bool has_growing_queue(analysis_results *results, const char *run_ids)
+{
+    return analysis_any(results,
+        "WITH ends AS MATERIALIZED (SELECT run_id, %g * " RUN_METRIC("sent_packets") " AS backlog,"
+        "  " RUN_METRIC("peak_queue_packets") " AS peak,"
+        "  (SELECT max(t_ns) FROM ha_sample s WHERE s.run_id = run.run_id) AS t_ns FROM run"
+        "  WHERE run_id IN (%s) AND backlog < " RUN_METRIC("in_flight_packets") "),"
+        " overflowed AS MATERIALIZED (SELECT DISTINCT run_id, node_id FROM loss"
+        "  WHERE run_id IN (SELECT run_id FROM ends) AND cause = 'queue-full')"
+        " SELECT 1 FROM ends CROSS JOIN ha_sample USING (run_id, t_ns) GROUP BY run_id"
+        " HAVING sum(queue_packets) > backlog"
+        "  AND max(queue_packets * ((run_id, node_id) NOT IN overflowed)) > 0.9 * peak",
+        LEAST_BACKLOG, run_ids);
+}
+
 bool analysis_is_lower_bound(analysis_results *results, const char *run_ids,
                              const analysis_metric_row *row, const analysis_means *means)
 {
@@ -144,7 +163,9 @@ bool analysis_is_lower_bound(analysis_results *results, const char *run_ids,
         if (omitted_share(o, row, means) > limit && censoring_bounds(results, &cases, row, limit))
             return true;
     }
-    return false;
+    static const char *const extremes[] = {"peak_queue_packets", "peak_queue_bytes", "delay_p99",
+                                           "delay_max", NULL};
+    return row->name && g_strv_contains(extremes, row->name) && has_growing_queue(results, run_ids);
 }
 
 bool analysis_censoring_is_harmless(analysis_results *results, const char *run_ids,
