@@ -16,7 +16,7 @@ const char *analysis_branch_words(const char *branch)
         {"queue-light", "it was busy, and another agent was lightly loaded"},
         {"queue-top", "it was among the busiest agents, and none was lightly loaded"},
         {"count-top", "it was among the agents with the most nodes"},
-        {"first-bu", "its policy chose another agent when the node first registered"},
+        {"first-bu", "its policy chose another agent"},
         {"threshold", "it was above the policy's threshold"},
         {"in-turn", "agents are chosen round-robin"},
         {"nearest", "another agent was nearer, or had more spare capacity"},

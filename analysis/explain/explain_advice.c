@@ -5,6 +5,7 @@
 
 #include "analysis/explain/explain_private.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "analysis/base/format.h"
@@ -207,6 +208,17 @@ static const char *expiry_advice(const advice_case *c)
     return advice ? advice : CHART;
 }
 
+/* The run records duplicate bindings only as a sum, so the text says nothing about one node. */
+static const char *duplicate_advice(const advice_case *c)
+{
+    const double seconds = analysis_number(c->r, "SELECT value FROM metric WHERE run_id = %"
+        G_GINT64_FORMAT " AND name = 'double_binding_seconds'", c->run_id);
+    return seconds >= 1
+        ? analysis_print("In this run, two agents held the binding of one node for %s node-seconds "
+                         "(`double_binding_seconds`).", analysis_format_count(round(seconds)))
+        : CHART;
+}
+
 const char *analysis_advice(analysis_results *r, int64_t run_id, int64_t mn_id,
                             analysis_reason reason)
 {
@@ -221,6 +233,7 @@ const char *analysis_advice(analysis_results *r, int64_t run_id, int64_t mn_id,
         [ANALYSIS_REASON_CHANGE] = switch_advice,
         [ANALYSIS_REASON_HANDOVER] = handover_advice,
         [ANALYSIS_REASON_EXPIRED] = expiry_advice,
+        [ANALYSIS_REASON_OTHER_AGENT] = duplicate_advice,
     };
     const advice_case c = {r, run_id, mn_id};
     const char *advice = by_run[reason] ? by_run[reason](&c) : NULL;

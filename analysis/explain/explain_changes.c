@@ -3,6 +3,7 @@
 
 #include "analysis/explain/explain_private.h"
 
+#include "analysis/base/agent_limit.h"
 #include "analysis/base/decisions.h"
 
 /* Find the event with which this service began. The event comes after the start of the service,
@@ -57,6 +58,15 @@ static const char *read_trouble(analysis_results *r, int64_t run_id, int64_t id,
     return trouble;
 }
 
+static analysis_constraint constraint_of_limit(analysis_results *r, int64_t run_id, int64_t agent,
+                                               double bindings)
+{
+    const double most = analysis_agent_limit(r, run_id, agent, "max-bindings", "max-bindings");
+    if (most == 0)
+        return ANALYSIS_UNCONSTRAINED;
+    return bindings >= most ? ANALYSIS_FULL : ANALYSIS_MAYBE_FULL;
+}
+
 /* Find the last decision after since_s that sent the node to this agent. A decision does not count
  * if the node ignored it or its attempt failed, or if a failover may have overtaken it. */
 static void read_decision(analysis_results *r, int64_t run_id, int64_t id, double since_s,
@@ -64,7 +74,10 @@ static void read_decision(analysis_results *r, int64_t run_id, int64_t id, doubl
 {
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, id, service->agent,
         "SELECT h.name, " ANALYSIS_BRANCH ", information_age_ns / 1e9, " ANALYSIS_BY_QUEUE ","
-        " own_queue / 655.35, target_queue / 655.35, own_count, target_count"
+        " own_queue / 655.35, target_queue / 655.35, own_count, target_count, d.ha_id,"
+        " branch = 'first-bu', EXISTS (SELECT 1 FROM failure f WHERE f.run_id = ?1"
+        "  AND f.node_id = d.ha_id AND f.kind = 'leave' AND f.began_ns <= d.t_ns"
+        "  AND ifnull(d.t_ns < f.ended_ns, 1))"
         " FROM decision d JOIN run USING (run_id)"
         " JOIN node h ON h.run_id = d.run_id AND h.node_id = d.ha_id"
         " JOIN node t ON t.run_id = d.run_id AND t.node_id = d.target_id"
@@ -84,6 +97,11 @@ static void read_decision(analysis_results *r, int64_t run_id, int64_t id, doubl
         service->by_queue = sqlite3_column_int(s, 3) != 0;
         service->own = sqlite3_column_double(s, service->by_queue ? 4 : 6);
         service->target = sqlite3_column_double(s, service->by_queue ? 5 : 7);
+        if (sqlite3_column_int(s, 10))
+            service->constraint = ANALYSIS_DRAINING;
+        else if (sqlite3_column_int(s, 9))
+            service->constraint = constraint_of_limit(r, run_id, sqlite3_column_int64(s, 8),
+                                                      sqlite3_column_double(s, 6));
     }
 }
 

@@ -286,8 +286,10 @@ static analysis_reason reason_of_state(const analysis_evidence *e, const analysi
         return ANALYSIS_REASON_START;
     if (analysis_has_expired(e, story, row->second))
         return ANALYSIS_REASON_EXPIRED;
-    return analysis_is_near_handover(e, row->second) ? ANALYSIS_REASON_HANDOVER
-                                                     : ANALYSIS_REASON_OTHER;
+    if (analysis_is_near_handover(e, row->second))
+        return ANALYSIS_REASON_HANDOVER;
+    return strcmp(row->kind, "mobile-node") == 0 && strcmp(row->cause, "bad-tunnel-source") == 0
+        ? ANALYSIS_REASON_OTHER_AGENT : ANALYSIS_REASON_OTHER;
 }
 
 /* The reason for a loss whose cause does not tell it. */

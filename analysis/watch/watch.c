@@ -45,9 +45,9 @@ static char *packed(const GString *text)
                            g_memory_output_stream_get_data_size(m));
 }
 
-/* Returns the label of a run's group. It adds the replication if the runs differ in it, and the
- * share of packets that were still queued at the end, which loss and delay omit. */
-static const char *watched_label(const analysis_subject *t, int64_t run_id)
+/* Returns the label of a run's group. It adds the replication if the runs differ in it, the
+ * loss, which may be NULL, and the share of packets that were still queued at the end. */
+static const char *watched_label(const analysis_subject *t, int64_t run_id, const char *loss)
 {
     guint g = 0;
     while (!analysis_is_among(((const analysis_runs *)t->groups->pdata[g])->run_ids, run_id))
@@ -58,7 +58,8 @@ static const char *watched_label(const analysis_subject *t, int64_t run_id)
         t->ids);
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
     const double queued = analysis_queued_share(t->results, &(analysis_runs){.ids = id});
-    return analysis_print("%s%s%s", t->labels[g], replication ? replication : "", queued > 0
+    return analysis_print("%s%s%s%s%s", t->labels[g], replication ? replication : "",
+                          loss ? ", " : "", loss ? loss : "", queued > 0
                           ? analysis_print(", %.0f %% still queued at the end", 100 * queued) : "");
 }
 
@@ -73,8 +74,9 @@ static char *data_of(const analysis_subject *subject, const analysis_watch_optio
         analysis_json_text(json, NULL, options->commands[i]);
     analysis_json_close(json, "]");
     analysis_json_open(json, "labels", '[');
-    ANALYSIS_EACH_IN(const int64_t, run_id, run_ids)
-        analysis_json_text(json, NULL, watched_label(subject, *run_id));
+    for (guint i = 0; i < run_ids->len; i++)
+        analysis_json_text(json, NULL, watched_label(subject, g_array_index(run_ids, int64_t, i),
+                                                     options->losses[i]));
     analysis_json_close(json, "]");
     analysis_json_open(json, "levels", '[');
     for (int i = 0; i < ANALYSIS_N_LEVELS; i++) {

@@ -14,6 +14,7 @@ typedef struct analysis_watch_options {
     const char *title;
     const char *note;           /* remark to show on the page, or NULL */
     const char *const *commands;        /* `mip6sim explain FILE --run 2`, one for each run */
+    const char *const *losses;          /* analysis_run_loss_words of each run */
 } analysis_watch_options;
 
 /* Has the run recorded what the page needs? */

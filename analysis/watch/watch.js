@@ -31,13 +31,13 @@ class Page {
     /* ---- the frame ------------------------------------------------------------------------------ */
 
     makeControls() {
-        const colour = share => levelColour(this.data, share);
-        const limited = this.data.runs.filter(run => run.agents.some(agent => agent.capacity)).length;
-        const full = limited === this.data.runs.length ? 'capacity'
-            : limited ? 'capacity (without a limit: of the peak of the run)' : 'the peak of the run';
-        this.get('load-legend').replaceWith(this.legend(['', '', `Highest load in each sample, in % of ${full}:`],
-            ['bar', colour(.7), 'up to 75'], ['bar', colour(.9), 'up to 100'], ['bar', colour(1.2), 'up to 150'],
-            ['bar', colour(9), 'above'], ['tick', '', 'a node switches agents'],
+        const {data} = this, limited = data.runs.filter(run => run.agents.some(agent => agent.capacity)).length;
+        const scale = [...(limited ? [`0 to ${Math.round(data.laneTop * 100)} %; the line marks the capacity`] : []),
+            ...(limited < data.runs.length ? [`${limited ? 'without a limit, ' : ''}0 to ${rate(data.runs[0].largest * data.laneTop)}`] : [])];
+        this.get('load-legend').replaceWith(this.legend(
+            ['bar', loadColour(data, false), `highest load in each sample (${scale.join('; ')})`],
+            ...(limited ? [['bar', loadColour(data, true), 'overload (load over the preceding 10 s)']] : []),
+            ['tick', '', 'nodes change their agent'],
             ['thin', 'var(--mark)', 'an agent fails or drains'], ['bar', '#80808050', 'warm-up']));
         this.get('speed').append(...SPEEDS.map(speed => element('option', {value: speed}, speed + ' \u00d7')));
         this.get('time').max = this.data.end;
@@ -223,11 +223,12 @@ class Page {
         panel.agentsDrawn = {run, ...drawAgents(this.data, run, panel.agents, t, view)};
         panel.cellsDrawn = {run, ...drawCells(this.data, run, panel.cells, t, view)};
         const {groups, without} = panel.agentsDrawn, bound = run.countBound(groups, t), home = run.countAtHome(t);
-        const unbound = groups.reduce((sum, nodes) => sum + nodes.length, without) - bound;
+        const atFailed = groups.reduce((sum, nodes) => sum + nodes.length, 0) - bound;
         const inOutage = `${run.countInOutage(t)} in a measured outage` + (run.only_probes ? ' (of those with probe traffic)' : '');
         const lost = run.lostSoFar[countUpTo(run.losses.t, t) - 1] ?? 0;
         const unknown = run.countUnknown(t), doubt = unknown ? ` (${unknown} to an unknown one)` : '';
-        panel.now.textContent = [plural(bound, 'node') + ' bound to a working agent' + doubt, `${unbound} without one`,
+        panel.now.textContent = [plural(bound, 'node') + ' bound to a working agent' + doubt,
+            ...(atFailed ? [`${atFailed} to a failed agent`] : []), `${without} without an agent`,
             ...(home ? [`${home} at home`] : []), ...(run.failures.began.length ? [inOutage] : []),
             plural(countUpTo(run.moves, t), 'reassignment') + ' so far', plural(lost, 'packet') + ' lost' + (run.warm_up ? ' (warm-up included)' : '')].join(', ');
         if (panel.details.open)

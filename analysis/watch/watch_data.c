@@ -52,6 +52,7 @@ static const struct {
                   " bytes, lost_packets AS lost, complete FROM download WHERE run_id = ?1"
                   " ORDER BY began_ns"},
     {"decisions", "SELECT t_ns / 1000000 AS t, mn_id AS node, ha_id AS agent, target_id AS target,"
+                  " branch = 'first-bu' AS redirects,"
                   " " ANALYSIS_BRANCH " AS branch, " ANALYSIS_BY_QUEUE " AS by_queue,"
                   " round(own_queue / 655.35, 1) AS own_load,"
                   " round(target_queue / 655.35, 1) AS target_load, own_count, target_count,"
@@ -59,6 +60,10 @@ static const struct {
                   " WHERE run_id = ?1 AND outcome = 'sent' ORDER BY t_ns"},
     {"moves", "SELECT t_ns / 1000000 AS t FROM event WHERE run_id = ?1 AND kind = 'move'"
               " ORDER BY t_ns"},
+    {"switches", "SELECT DISTINCT began_ns / 1000000 AS t FROM (SELECT began_ns, node_id,"
+                 " lag(node_id) OVER (PARTITION BY mn_id ORDER BY began_ns, ended_ns NULLS LAST)"
+                 " AS previous FROM node_service WHERE run_id = ?1) WHERE node_id <> previous"
+                 " ORDER BY 1"},
     {"rejections", "SELECT t_ns / 1000000 AS t, mn_id AS node, to_node_id AS agent FROM event"
                    " WHERE run_id = ?1 AND " ANALYSIS_REJECTED_AT_LIMIT " ORDER BY t_ns"},
     {"overloads", "SELECT node_id AS agent, began_ns / 1000000 AS began, ended_ns / 1000000 AS"

@@ -98,8 +98,9 @@ class Stays {
 }
 
 class Run {
-    constructor(raw) {
-        Object.assign(this, raw);
+    /* largest: the highest rate of an agent without a capacity limit in any run of the page, in bit/s. */
+    constructor(raw, largest) {
+        Object.assign(this, raw, {largest});
         this.policy = raw.run.policy[0];
         this.end = raw.run.ended[0];
         this.n = this.nodes.id.length;
@@ -132,13 +133,19 @@ class Run {
 
     /* `load` is in thousandths of the time; without a limit in bit/s, where the largest counts as full. */
     fullLoad(agent) {
-        this.largest ??= Math.max(1, ...this.agents.map(a => a.load.reduce((x, y) => Math.max(x, y), 0)));
         return agent.capacity ? 1000 : this.largest;
     }
 
     loadAt(agent, t) {
         const i = this.sampleAt(agent, t);
         return i < 0 ? 0 : agent.load[i] / this.fullLoad(agent);
+    }
+
+    /* Did the run measure overload at t, at this agent or, without `agent`, at any? One sample above the capacity is
+     * no overload. */
+    isOverloaded(t, agent) {
+        const o = this.overloads;
+        return o.began.some((began, i) => began <= t && t < o.ended[i] && (!agent || o.agent[i] === agent.id));
     }
 
     /* "62 %". An agent without a capacity limit has no utilisation, so its load is a rate. */
@@ -156,11 +163,11 @@ class Run {
     }
 
     /* The sampled queue: its packets, and the share of the buffer that they fill, which is 0 without a limit. It is null
-     * if the samples coincide with periodic packets, and so overstate the queue. */
+     * if the samples coincide with periodic packets, and so overstate the queue. The empty queue of an absent agent is known. */
     queueAt(agent, t) {
-        if (this.aliased.includes(agent.name))
-            return null;
         const i = this.sampleAt(agent, t), share = (used, limit) => limit ? (used ?? 0) / limit : 0;
+        if (this.aliased.includes(agent.name) && (agent.queue[i] > 0 || !this.absenceAt(agent, t)))
+            return null;
         return {packets: agent.queue[i] ?? 0,
                 fill: Math.max(share(agent.queue[i], agent.queue_limit), share(agent.queue_bytes[i], agent.queue_limit_bytes))};
     }
@@ -299,9 +306,13 @@ async function readData() {
     const bytes = Uint8Array.from(atob(text), letter => letter.charCodeAt(0));
     const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
     const data = await new Response(stream).json();
-    data.runs = data.runs.map(raw => new Run(raw));
+    const highest = values => values.reduce((x, y) => Math.max(x, y), 1);
+    const largest = highest(data.runs.flatMap(raw => raw.agents.filter(a => !a.capacity).map(a => highest(a.load))));
+    data.runs = data.runs.map(raw => new Run(raw, largest));
+    /* All lanes have one scale, so that their heights can be compared. */
+    data.laneTop = Math.ceil(10 * highest(data.runs.map(run => highest(run.highest)))) / 10;
     data.runs.forEach((run, i) => {
-        run.label = data.labels[i];
+        run.label = data.labels[i].replaceAll(' %', '\u00a0%');
         run.command = data.commands[i];
     });
     return data;

@@ -28,9 +28,9 @@ function readColours(data) {
     return colours;
 }
 
-/* Bars say by their length how large a small load is, so that its pale colours are not needed. */
-function levelColour(data, share) {
-    return data.levels.find(level => Math.max(share, .6) <= (level.up_to ?? Infinity)).colour;
+/* A bar shows the load by its length. Its colour, one of the figure `loads`, tells only whether the run measured overload. */
+function loadColour(data, isOverloaded) {
+    return data.levels.find(level => (isOverloaded ? 1.2 : .6) <= (level.up_to ?? Infinity)).colour;
 }
 
 /* The colours are made for white paper. */
@@ -45,16 +45,16 @@ function agentColour(colours, i) {
 
 /* ---- lanes ------------------------------------------------------------------------------------ */
 
-const LANE = 48, BAR = 22, TIMES = 18;          /* heights of a lane, of its highest bar, of the time axis */
+const LANE = 58, BAR = 32, TIMES = 18;          /* heights of a lane, of its highest bar, of the time axis */
+const TIMES_GAP = 8;                            /* keeps the ticks of the last lane apart from those of the axis */
 
 /* Drawn once for each width; the cursor moves over it. */
 function drawLane(data, run, c, top, width, colours) {
     const times = run.agents.length ? run.agents[0].t : [];
-    const most = Math.max(1.2, Math.min(2, run.highest.reduce((x, y) => Math.max(x, y), 0)));
-    const x = t => t / data.end * width, floor = top + LANE - 9;
+    const most = data.laneTop, x = t => t / data.end * width, floor = top + LANE - 9;
     for (let i = 0, before = 0; i < times.length; before = times[i++]) {
-        const height = Math.min(run.highest[i] / most, 1) * BAR;
-        c.fillStyle = levelColour(data, run.highest[i]);
+        const height = run.highest[i] / most * BAR;
+        c.fillStyle = loadColour(data, run.isOverloaded((before + times[i]) / 2));
         c.fillRect(x(before), floor - height, Math.max(x(times[i]) - x(before), .6), height);
     }
     c.fillStyle = '#80808050';
@@ -62,7 +62,7 @@ function drawLane(data, run, c, top, width, colours) {
     c.fillStyle = colours.dim;
     if (run.agents.some(agent => agent.capacity))
         c.fillRect(0, floor - BAR / most, width, 1);
-    for (const t of run.moves)
+    for (const t of run.switches.t)
         c.fillRect(x(t), floor + 2, 1, 5);
     c.fillStyle = colours.mark;
     run.failures.began.forEach((from, i) =>
@@ -85,7 +85,7 @@ function drawTimes(data, c, top, width, colours) {
 }
 
 function drawLanes(data, canvas, t, colours) {
-    const height = LANE * data.runs.length + TIMES;
+    const height = LANE * data.runs.length + TIMES_GAP + TIMES;
     const [c, width] = prepare(canvas, height);
     const scale = window.devicePixelRatio || 1, key = [width, scale, colours.ink].join();
     if (data.lanesKey !== key) {
@@ -202,7 +202,7 @@ function drawAgent(data, run, i, served, l, t, c, view) {
     if (agent.max_bindings)
         drawBindings(run, agent, left + 8, top + 55 + LINE, wide - 8, t, c, colours);
     const full = (wide - 8) / 1.5;              /* the bar ends at 150 % */
-    c.fillStyle = levelColour(data, share);
+    c.fillStyle = loadColour(data, run.isOverloaded(t, agent));
     c.fillRect(left + 8, top + 34, Math.min(share, 1.5) * full, 7);
     c.fillStyle = colours.mark;
     if (agent.capacity)
@@ -253,7 +253,7 @@ function drawAgents(data, run, canvas, t, view) {
     run.agents.forEach((agent, i) => drawAgent(data, run, i, groups[i].length, l, t, c, view));
     if (without.length) {
         c.fillStyle = view.colours.dim;
-        c.fillText('without an agent', 4, l.bottom + 8);
+        c.fillText(`${without.length.toLocaleString('en')} without an agent`, 4, l.bottom + 8);
     }
     const before = view.glides && run.places?.at;
     const show = agent => (node, x, y, wide, high) => {

@@ -60,14 +60,25 @@ function compared(run, i) {
         : ` (its ${what} ${own}${unit}, there ${here}${unit} as reported ${(d.age[i] / 1000).toFixed(1)} s earlier)`;
 }
 
+/* What follows "ha0 told it to use ha1". An agent that drains or is full sends nodes away whatever its policy prefers.
+ * The recorded count omits registrations in progress, so an agent with max-bindings may have been full below it. */
+function grounds(run, i) {
+    const d = run.decisions, agent = run.agents[run.agentOf.get(d.agent[i])];
+    if (agent && run.absenceAt(agent, d.t[i]) === 'drain')
+        return ' while it was draining';
+    if (d.redirects[i] && agent?.max_bindings)
+        return d.own_count[i] >= agent.max_bindings ? ' when it had reached max-bindings' : '';
+    return ` because ${run.branches[d.branch[i]]}${compared(run, i)}`;
+}
+
 /* The decisions and rejections that the run recorded for a node, by time. The page does not infer which of them led to
  * a change of agent; `explain` does. */
 function ordersAndRejections(data, run, id) {
     const d = run.decisions, r = run.rejections, most = 20;
     const name = agent => run.agents[run.agentOf.get(agent)]?.name ?? 'an unknown agent';
     const rows = table => [...table.node.keys()].filter(i => table.node[i] === id);
-    const order = i => `${name(d.agent[i])} told it to use ${name(d.target[i])} because ${run.branches[d.branch[i]]}`;
-    const all = [...rows(d).map(i => [d.t[i], order(i) + compared(run, i)]),
+    const order = i => `${name(d.agent[i])} told it to use ${name(d.target[i])}`;
+    const all = [...rows(d).map(i => [d.t[i], order(i) + grounds(run, i)]),
                  ...rows(r).map(i => [r.t[i], `${name(r.agent[i])} rejected it at max-bindings`])];
     const items = all.sort((a, b) => a[0] - b[0]).slice(0, most).map(([t, text]) => ['at ', atTime(data, t), ', ' + text]);
     return all.length > most ? [...items, `and ${(all.length - most).toLocaleString('en')} more`] : items;

@@ -1,0 +1,38 @@
+/* See run_loss.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/base/run_loss.h"
+
+#include <math.h>
+
+#include "analysis/base/format.h"
+
+#define LOSS_RATIO "name = 'loss_ratio' AND node_id IS NULL AND value IS NOT NULL"
+
+/* Two significant digits, so that a small loss does not read "0 %". */
+static const char *loss_percent(double ratio)
+{
+    const double percent = 100 * ratio;
+    const int decimals = percent > 0 && percent < 9.95 ? 1 - (int)floor(log10(percent)) : 0;
+    return analysis_print("%.*f %%", decimals, percent);
+}
+
+const char *analysis_run_loss_words(analysis_results *r, int64_t run_id, int *replications)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
+        "WITH me AS (SELECT policy, config_sha256, seed, code_version FROM run WHERE run_id = ?1),"
+        " own AS (SELECT max(run_id) AS run_id FROM run JOIN me USING (policy, config_sha256, seed,"
+        "  code_version) WHERE status = 'complete' GROUP BY replication)"
+        " SELECT value, mean, n FROM metric, (SELECT avg(value) AS mean, count(*) AS n FROM own"
+        "  CROSS JOIN metric USING (run_id) WHERE " LOSS_RATIO ")"
+        " WHERE run_id = ?1 AND " LOSS_RATIO);
+    const bool is_known = analysis_row(r, s);
+    const int n = is_known ? sqlite3_column_int(s, 2) : 0;
+    if (replications)
+        *replications = n;
+    if (!is_known)
+        return NULL;
+    const char *own = loss_percent(sqlite3_column_double(s, 0));
+    return n < 2 ? analysis_print("%s lost", own)
+                 : analysis_print("%s lost (mean of %d runs: %s)", own, n,
+                                  loss_percent(sqlite3_column_double(s, 1)));
+}
