@@ -24,6 +24,7 @@ typedef struct unserved_run {
 struct analysis_unserved {
     double from_s, to_s;
     int most;                   /* of all runs, since their lanes have the same axis */
+    bool unprobed;              /* see adds_unprobed; all lanes do so or none, to be comparable */
     unserved_run runs[];        /* by group */
 };
 
@@ -42,13 +43,17 @@ struct analysis_unserved {
 
 /* SQL: the periods without service as node, start, end and whether it is an outage, sorted by node
  * and start. A censored outage is recorded only up to its last lost packet; it continues while the
- * failure lasts, until the node's next event. The second argument is false to omit rejections. */
+ * failure lasts, until the node's next event. The second argument is true to add the times at a
+ * failed agent, and the third is false to omit rejections. */
 #define PERIODS \
     STAYS " SELECT o.mn_id, o.began_ns / 1e9, iif(censored, max(o.ended_ns, min(" \
     "  coalesce(f.ended_ns, 9e18), coalesce(to_ns, 0))), o.ended_ns) / 1e9, 1 FROM outage o" \
     "  LEFT JOIN failure f USING (run_id, failure) LEFT JOIN stay s ON s.mn_id = o.mn_id" \
     "  AND o.ended_ns >= from_ns AND o.ended_ns < to_ns AND s.kind <> 'mn-left'" \
     "  AND from_ns <= o.began_ns WHERE o.run_id = ?1" \
+    " UNION ALL SELECT mn_id, max(from_ns, began_ns) / 1e9, min(to_ns, coalesce(ended_ns, 9e18))" \
+    "  / 1e9, 1 FROM failure f JOIN stay s ON agent = f.node_id WHERE f.run_id = ?1" \
+    "  AND f.kind <> 'leave' AND s.kind <> 'refused' AND %d" \
     " UNION ALL SELECT mn_id, from_ns / 1e9, to_ns / 1e9, 0 FROM stay WHERE kind = 'refused'" \
     "  AND %d ORDER BY 1, 2"
 
@@ -71,6 +76,21 @@ static bool has_abandoned(analysis_results *r, int64_t run_id)
     return analysis_abandoned_note(r, analysis_print("%" G_GINT64_FORMAT, run_id)) != NULL;
 }
 
+/* Redundant agents take nodes over without an event. */
+static bool has_takeovers(analysis_results *r, int64_t run_id)
+{
+    return analysis_any(r, "SELECT 1 FROM run_param WHERE run_id = %" G_GINT64_FORMAT " AND key ="
+                           " 'system.kind' AND value IN ('haha', 'active-standby')", run_id);
+}
+
+/* With probes, only a few nodes have outages, and chance decides how many of them a failure hits.
+ * The other nodes of a failed agent are then added, if the events tell which they are. */
+static bool adds_unprobed(analysis_results *r, int64_t run_id)
+{
+    return analysis_probe_note(r, analysis_print("%" G_GINT64_FORMAT, run_id)) &&
+           !has_takeovers(r, run_id) && !analysis_stays_unknown(r, run_id);
+}
+
 /* The changes of the number of nodes, by time. Overlapping periods of a node count once. */
 static GArray *read_count_changes(analysis_results *r, int64_t run_id, const analysis_unserved *u,
                                   unserved_run *run)
@@ -79,6 +99,7 @@ static GArray *read_count_changes(analysis_results *r, int64_t run_id, const ana
     int64_t node = -1;
     double counted_s = 0;
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, PERIODS, has_abandoned(r, run_id),
+                                               u->unprobed,
                                                !analysis_lacks_session_ends(r, run_id));
     while (analysis_row(r, s)) {
         const double began_s = sqlite3_column_double(s, 1), ended_s = sqlite3_column_double(s, 2);
@@ -124,6 +145,9 @@ analysis_unserved *analysis_unserved_read(analysis_plot *p, double from_s, doubl
     analysis_unserved *u = g_malloc0(sizeof *u + p->shown * sizeof(unserved_run));
     u->from_s = from_s;
     u->to_s = to_s;
+    u->unprobed = true;
+    for (guint g = 0; g < p->shown; g++)
+        u->unprobed = u->unprobed && adds_unprobed(p->results, analysis_plot_run(p, g));
     for (guint g = 0; g < p->shown; g++) {
         g_autoptr(GArray) changes = read_count_changes(p->results, analysis_plot_run(p, g), u,
                                                        &u->runs[g]);
@@ -143,11 +167,13 @@ bool analysis_unserved_any(const analysis_unserved *u, guint g)
     return u->runs[g].most > 0;
 }
 
-static const char *unserved_heading(analysis_plot *p, const unserved_run *run, int64_t run_id)
+static const char *unserved_heading(analysis_plot *p, const analysis_unserved *u, guint g)
 {
-    const char *id = analysis_print("%" G_GINT64_FORMAT, run_id);
+    const unserved_run *run = &u->runs[g];
+    const char *id = analysis_print("%" G_GINT64_FORMAT, analysis_plot_run(p, g));
     const bool is_sample = analysis_scale_of(p->results, id) > 1;
-    const char *outage = analysis_probe_note(p->results, id) ? "with probes in an outage"
+    const char *outage = u->unprobed ? "at a failed agent or in an outage"
+                       : analysis_probe_note(p->results, id) ? "with probes in an outage"
                                                              : "in an outage";
     const char *reason = !run->rejections ? outage
                        : run->outages ? analysis_print("%s, or rejected", outage)
@@ -163,8 +189,7 @@ void analysis_unserved_draw(analysis_plot *p, const analysis_unserved *u, guint 
     if (run->most == 0)
         return;
     p->top = p->height + HEADING_ROOM;
-    analysis_plot_heading(p, unserved_heading(p, run, analysis_plot_run(p, g)),
-                          ANALYSIS_SMALL_FONT);
+    analysis_plot_heading(p, unserved_heading(p, u, g), ANALYSIS_SMALL_FONT);
     analysis_plot_panel(p, above.left, above.right, p->top + LANE_ROOM, LANE_HEIGHT);
     analysis_plot_time_axis(p, u->from_s, u->to_s, g + 1 == p->shown);
     analysis_plot_add(p, "set yrange [0:%d]; set ytics (0, %d)", u->most, u->most);
@@ -182,17 +207,13 @@ void analysis_unserved_draw(analysis_plot *p, const analysis_unserved *u, guint 
     p->panel = above;           /* the figure derives its tics from the size of its own panels */
 }
 
-/* An agent serves at most the nodes whose last event names it. Redundant agents take nodes over
- * without an event, so that bound does not hold for them. */
+/* An agent serves at most the nodes whose last event names it. */
 bool analysis_remove_abandoned(analysis_results *r, int64_t run_id, GPtrArray *agents)
 {
     if (!has_abandoned(r, run_id))
         return true;
-    g_autoptr(sqlite3_stmt) usable = analysis_query(r, run_id,
-        "SELECT 1 FROM event WHERE run_id = ?1 AND kind = 'refused' AND NOT EXISTS (SELECT 1"
-        " FROM run_param WHERE run_id = ?1 AND key = 'system.kind'"
-        " AND value IN ('haha', 'active-standby'))");
-    if (!analysis_row(r, usable) ||
+    if (has_takeovers(r, run_id) ||
+        !analysis_any(r, "SELECT 1 FROM event WHERE run_id = %" G_GINT64_FORMAT, run_id) ||
         analysis_scale_of(r, analysis_print("%" G_GINT64_FORMAT, run_id)) > 1)
         return false;
     ANALYSIS_EACH(const analysis_agent_samples, agent, agents) {
