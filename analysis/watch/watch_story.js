@@ -65,9 +65,9 @@ function compared(run, i) {
 function grounds(run, i) {
     const d = run.decisions, agent = run.agents[run.agentOf.get(d.agent[i])];
     if (agent && run.absenceAt(agent, d.t[i]) === 'drain')
-        return ' while it was draining';
+        return `; ${agent.name} was draining`;
     if (d.redirects[i] && agent?.max_bindings)
-        return d.own_count[i] >= agent.max_bindings ? ' when it had reached max-bindings' : '';
+        return d.own_count[i] >= agent.max_bindings ? `; ${agent.name} had reached max-bindings` : '';
     return ` because ${run.branches[d.branch[i]]}${compared(run, i)}`;
 }
 
