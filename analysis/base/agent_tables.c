@@ -14,7 +14,6 @@
 typedef struct agent_line {
     const char *pool;           /* "lyon, 2 x 10 Mbit/s"; NULL for a name */
     const char *label;
-    const char *mark;           /* stands for the pool in the short form: " (lyon)", or "" */
     bool limited;               /* the agent has a capacity */
     guint place;                /* among all lines */
     double score;               /* its highest value in the table being made */
@@ -28,7 +27,6 @@ typedef struct agent_view {
     guint n;                    /* columns */
     bool by_name;
     bool is_period;             /* it covers a part of the time, and omits unfilled ranks */
-    bool brief;                 /* omit the headings of pools, and the shares of time of a line */
     GPtrArray *distributions, *lines;
     guint pools;                /* number of different pools */
     double window_s;
@@ -46,25 +44,16 @@ static const char *rank_words(const analysis_pool *pool, guint rank, bool is_per
 {
     static const char *const endings[] = {"th", "st", "nd", "rd"};
     guint number = rank + 1, last = number / 10 % 10 == 1 || number % 10 > 3 ? 0 : number % 10;
-    const bool is_last = number == pool->size || (is_period && pool->ranks[number].in_service == 0);
+    /* While the last rank is unfilled, another one is the lowest. */
+    const bool is_last = !is_period ? number == pool->size
+        : pool->ranks[rank].in_service == 1 &&
+          (number == pool->size || pool->ranks[number].in_service == 0);
     return pool->size == 1 ? pool->name : rank == 0 ? "highest" : is_last ? "lowest"
                            : analysis_print("%u%s", number, endings[last]);
 }
 
-/* Returns a label that tells this pool of agents from the others: its site, its capacity or
- * both. */
-static const char *pool_mark(const GPtrArray *pools, const analysis_pool *pool)
-{
-    if (!pool->site)
-        return pool->capacity_text;
-    ANALYSIS_EACH(const analysis_pool, other, pools)
-        if (other != pool && g_strcmp0(other->site, pool->site) == 0)
-            return analysis_print("%s %s", pool->site, pool->capacity_text);
-    return pool->site;
-}
-
 /* known: the lines so far, by pool and label. */
-static void add_pool_lines(agent_view *v, GHashTable *known, guint column, const GPtrArray *pools,
+static void add_pool_lines(agent_view *v, GHashTable *known, guint column,
                            const analysis_pool *pool)
 {
     const char *words = v->by_name ? NULL : pool_words(pool);
@@ -77,9 +66,7 @@ static void add_pool_lines(agent_view *v, GHashTable *known, guint column, const
         agent_line *line = g_hash_table_lookup(known, key);
         if (!line) {
             line = g_malloc0(sizeof *line + v->n * sizeof(const analysis_rank *));
-            const char *mark = pool->size == 1 || v->by_name
-                ? "" : analysis_print(" (%s)", pool_mark(pools, pool));
-            *line = (agent_line){words, label, mark, limited, v->lines->len, 0};
+            *line = (agent_line){words, label, limited, v->lines->len, 0};
             g_ptr_array_add(v->lines, line);
             v->pools += k == 0;
         }
@@ -101,7 +88,7 @@ static agent_view view_during(analysis_results *r, analysis_runs *const *columns
         g_ptr_array_add(v.distributions, d);
         v.window_s = fmax(v.window_s, d->window_s);
         ANALYSIS_EACH(const analysis_pool, pool, d->pools)
-            add_pool_lines(&v, known, i, d->pools, pool);
+            add_pool_lines(&v, known, i, pool);
     }
     return v;
 }
@@ -225,7 +212,7 @@ static void add_line_rows(const agent_view *v, const agent_line *line, analysis_
 {
     bool load = q == ANALYSIS_RANKED_LOAD, partly = false;
     const bool has_pools = v->pools > 1 && !v->by_name;
-    analysis_table_row row = {line->label, has_pools && !v->brief, load && line->limited,
+    analysis_table_row row = {line->label, has_pools, load && line->limited,
                               *ranked_metric(q), NULL};
     row.as.unit = row.utilisation ? ANALYSIS_SHARE : row.as.unit;
     analysis_sample *cells = add_table_row(rows, row, v->n);
@@ -236,30 +223,34 @@ static void add_line_rows(const agent_view *v, const agent_line *line, analysis_
         in_service[i] = line->ranks[i] && v->window_s > 0 ? line->ranks[i]->in_service : NAN;
         partly = partly || in_service[i] < 1;
     }
-    const char **label = &g_array_index(rows, analysis_table_row, rows->len - 1).label;
-    if (v->brief && has_pools)
-        *label = analysis_print("%s%s", line->label, line->mark);
-    else if (partly && (load || q == ANALYSIS_RANKED_NODES))
+    if (partly && (load || q == ANALYSIS_RANKED_NODES))
         add_time_row(rows, "time in service", true, in_service, v->n);
 }
 
-/* Rows about all agents together, including those that the table leaves out. */
-static void add_summary_rows(const agent_view *v, GArray *rows)
+/* Rows about all agents together, including those that the table leaves out. The short form has
+ * room for the time of overload only if it has a single period. */
+static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
 {
     g_autofree double *overloaded = g_new(double, v->n), *incomplete = g_new(double, v->n);
-    bool limits = false, measured = false;
+    g_autofree double *unserved = g_new(double, v->n);
+    bool limits = false, measured = false, any_overloaded = false, any_unserved = false;
     for (guint i = 0; i < v->n; i++) {
         const analysis_distribution *d = v->distributions->pdata[i];
         overloaded[i] = d->overloaded;
         incomplete[i] = d->incomplete;
+        unserved[i] = d->unserved;
         measured = measured || !isnan(d->overloaded);
+        any_overloaded = any_overloaded || d->overloaded > 0;
+        any_unserved = any_unserved || d->unserved >= ANALYSIS_LEAST_UNSERVED;
     }
     ANALYSIS_EACH(const agent_line, line, v->lines)
         limits = limits || line->limited;
-    if (limits && measured && !v->brief)
+    if (brief ? any_overloaded && !has_absences(v) : limits && measured)
         add_time_row(rows, "time any is overloaded", false, overloaded, v->n);
-    if (has_absences(v))
+    if (has_absences(v) && !brief)
         add_time_row(rows, "time any is out of service", false, incomplete, v->n);
+    if (any_unserved)
+        add_time_row(rows, "lost for lack of an agent", false, unserved, v->n);
 }
 
 /* ---- tables ------------------------------------------------------------------------------- */
@@ -286,7 +277,7 @@ static void add_chosen_rows(GArray *rows, const agent_view *v, analysis_ranked q
     g_autoptr(GPtrArray) lines = choose_lines(v, q, most);
     const char *pool = NULL;
     ANALYSIS_EACH(const agent_line, line, lines) {
-        if (line->pool != pool && v->pools > 1 && !v->brief)
+        if (line->pool != pool && v->pools > 1)
             add_table_row(rows, (analysis_table_row){.label = line->pool}, 0);
         pool = line->pool;
         add_line_rows(v, line, q, rows);
@@ -300,22 +291,58 @@ static void add_chosen_rows(GArray *rows, const agent_view *v, analysis_ranked q
             v->by_name ? "agents with lower values" : "other ranks")}, 0);
 }
 
-/* A row with the highest load of any rank in each column, or with the lowest if `sign` is -1. */
-static void add_extreme_row(GArray *rows, const agent_view *v, const char *label, double sign)
+static const char *period_words(analysis_service_period period)
 {
-    const bool limited = ((const agent_line *)v->lines->pdata[0])->limited;
-    analysis_table_row row = {label, false, limited, *ranked_metric(ANALYSIS_RANKED_LOAD), NULL};
-    row.as.unit = limited ? ANALYSIS_SHARE : row.as.unit;
-    analysis_sample *cells = add_table_row(rows, row, v->n);
-    ANALYSIS_EACH(const agent_line, line, v->lines)
-        for (guint i = 0; i < v->n; i++) {
-            if (!line->ranks[i])
-                continue;
-            const analysis_sample *load = &line->ranks[i]->values[ANALYSIS_RANKED_LOAD];
-            if (cells[i].n == 0 || sign * load->mean > sign * cells[i].mean)
-                cells[i] = *load;
-        }
+    return period == ANALYSIS_ALL_SERVE ? "all in service" : "some absent";
 }
+
+static void add_period_rows(GArray *rows, const agent_view *whole, analysis_ranked q, guint most,
+                            analysis_service_period period)
+{
+    agent_view v = view_during(whole->results, whole->columns, whole->n, false, period);
+    v.pools = whole->pools;
+    if (v.lines->len > 0) {
+        const char *label = analysis_print("with %s:", period_words(period));
+        add_table_row(rows, (analysis_table_row){.label = label}, 0);
+        add_chosen_rows(rows, &v, q, most);
+    }
+    view_clear(&v);
+}
+
+/* Returns the rows of the new table. */
+static GArray *add_empty_table(GPtrArray *tables, const char *heading)
+{
+    analysis_agent_table *table = g_new0(analysis_agent_table, 1);
+    table->heading = heading;
+    table->rows = g_array_new(FALSE, FALSE, sizeof(analysis_table_row));
+    g_array_set_clear_func(table->rows, table_row_clear);
+    g_ptr_array_add(tables, table);
+    return table->rows;
+}
+
+/* Returns the rows of the new table. */
+static GArray *add_agent_table(GPtrArray *tables, const agent_view *v, analysis_ranked q,
+                               bool bindings, guint most)
+{
+    GArray *rows = add_empty_table(tables, agent_heading(v, q, bindings));
+    const bool by_window = q == ANALYSIS_RANKED_LOAD || q == ANALYSIS_RANKED_NODES;
+    if (by_window && !v->by_name && has_absences(v)) {
+        add_period_rows(rows, v, q, most, ANALYSIS_ALL_SERVE);
+        add_period_rows(rows, v, q, most, ANALYSIS_SOME_ABSENT);
+    } else {
+        add_chosen_rows(rows, v, q, most);
+    }
+    return rows;
+}
+
+static void add_load_table(GPtrArray *tables, const agent_view *v, guint most_agents)
+{
+    if (v->lines->len > 0 && v->window_s > 0)
+        add_summary_rows(v, add_agent_table(tables, v, ANALYSIS_RANKED_LOAD, false, most_agents),
+                         false);
+}
+
+/* ---- the short form ----------------------------------------------------------------------- */
 
 static bool has_one_unit(const agent_view *v)
 {
@@ -325,47 +352,52 @@ static bool has_one_unit(const agent_view *v)
     return true;
 }
 
-/* The short form has only the extremes of a period, so that two periods do not lengthen it. */
-static void add_period_rows(GArray *rows, const agent_view *whole, analysis_ranked q, guint most,
-                            analysis_service_period period)
+/* The mean loads of the most and of the least loaded agent of each window, whatever their pools. */
+static void add_extreme_rows(GArray *rows, const agent_view *v, const char *suffix)
 {
-    agent_view v = view_during(whole->results, whole->columns, whole->n, false, period);
-    const char *words = period == ANALYSIS_ALL_SERVE ? "all in service" : "some absent";
-    v.pools = whole->pools;
-    if (v.lines->len > 0 && whole->brief && has_one_unit(&v)) {
-        add_extreme_row(rows, &v, analysis_print("highest, %s", words), 1);
-        if (v.lines->len > 1)
-            add_extreme_row(rows, &v, analysis_print("lowest, %s", words), -1);
-    } else if (v.lines->len > 0) {
-        add_table_row(rows, (analysis_table_row){.label = analysis_print("with %s:", words)}, 0);
-        add_chosen_rows(rows, &v, q, most);
+    if (v->lines->len == 0)
+        return;
+    const bool limited = ((const agent_line *)v->lines->pdata[0])->limited;
+    analysis_table_row row = {NULL, false, limited, *ranked_metric(ANALYSIS_RANKED_LOAD), NULL};
+    row.as.unit = limited ? ANALYSIS_SHARE : row.as.unit;
+    for (guint k = 0; k < MIN(v->lines->len, 2); k++) {
+        row.label = analysis_print("%s%s", k == 0 ? "highest" : "lowest", suffix);
+        analysis_sample *cells = add_table_row(rows, row, v->n);
+        for (guint i = 0; i < v->n; i++) {
+            const analysis_distribution *d = v->distributions->pdata[i];
+            cells[i] = k == 0 ? d->highest : d->lowest;
+        }
     }
-    view_clear(&v);
 }
 
-/* Returns the rows of the new table. */
-static GArray *add_agent_table(GPtrArray *tables, const agent_view *v, analysis_ranked q,
-                               bool bindings, guint most)
+static const char *heading_with_absences(const agent_view *v)
 {
-    analysis_agent_table *table = g_new0(analysis_agent_table, 1);
-    GArray *rows = table->rows = g_array_new(FALSE, FALSE, sizeof(analysis_table_row));
-    g_array_set_clear_func(rows, table_row_clear);
-    table->heading = agent_heading(v, q, bindings);
-    const bool by_window = q == ANALYSIS_RANKED_LOAD || q == ANALYSIS_RANKED_NODES;
-    if (by_window && !v->by_name && has_absences(v)) {
-        add_period_rows(rows, v, q, most, ANALYSIS_ALL_SERVE);
-        add_period_rows(rows, v, q, most, ANALYSIS_SOME_ABSENT);
-    } else {
-        add_chosen_rows(rows, v, q, most);
+    double least = 1, most = 0;
+    ANALYSIS_EACH(const analysis_distribution, d, v->distributions) {
+        least = fmin(least, d->incomplete);
+        most = fmax(most, d->incomplete);
     }
-    g_ptr_array_add(tables, table);
-    return rows;
+    agent_view unnamed = *v;
+    unnamed.pools = 0;      /* the line has no room for the name of the pool */
+    return analysis_print("%s; some absent %s%s of the time",
+                          agent_heading(&unnamed, ANALYSIS_RANKED_LOAD, false),
+                          most - least > 0.005 ? "≤" : "", analysis_time_share_text(most));
 }
 
-static void add_load_table(GPtrArray *tables, const agent_view *v, guint most_agents)
+static void add_short_table(GPtrArray *tables, const agent_view *v)
 {
-    if (v->lines->len > 0 && v->window_s > 0)
-        add_summary_rows(v, add_agent_table(tables, v, ANALYSIS_RANKED_LOAD, false, most_agents));
+    const bool has_periods = has_absences(v);
+    GArray *rows = add_empty_table(tables, has_periods
+        ? heading_with_absences(v) : agent_heading(v, ANALYSIS_RANKED_LOAD, false));
+    if (!has_periods)
+        add_extreme_rows(rows, v, "");
+    for (int k = ANALYSIS_ALL_SERVE; has_periods && k <= ANALYSIS_SOME_ABSENT; k++) {
+        const analysis_service_period period = (analysis_service_period)k;
+        agent_view part = view_during(v->results, v->columns, v->n, false, period);
+        add_extreme_rows(rows, &part, analysis_print(", %s", period_words(period)));
+        view_clear(&part);
+    }
+    add_summary_rows(v, rows, true);
 }
 
 GPtrArray *analysis_load_table(analysis_results *r, analysis_runs *const *columns, guint n,
@@ -373,8 +405,10 @@ GPtrArray *analysis_load_table(analysis_results *r, analysis_runs *const *column
 {
     GPtrArray *tables = g_ptr_array_new_with_free_func(agent_table_free);
     agent_view v = view_of(r, columns, n, false);
-    v.brief = true;
-    add_load_table(tables, &v, most_agents);
+    if (!has_one_unit(&v))
+        add_load_table(tables, &v, most_agents);
+    else if (v.lines->len > 0 && v.window_s > 0)
+        add_short_table(tables, &v);
     view_clear(&v);
     return tables;
 }

@@ -24,6 +24,7 @@ typedef struct analysis_agent_table {
  * most_agents agents keeps those with the highest values, and says so. */
 GPtrArray *analysis_agent_tables(analysis_results *results, analysis_runs *const *columns, guint n,
                                  guint most_agents);
-/* Like analysis_agent_tables, but only the table of ranked loads. */
+/* The short form: one table, with the highest and the lowest load of all agents. If only some have
+ * a capacity, it is the table of ranked loads of analysis_agent_tables. */
 GPtrArray *analysis_load_table(analysis_results *results, analysis_runs *const *columns, guint n,
                                guint most_agents);

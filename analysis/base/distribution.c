@@ -7,7 +7,13 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
+#include "analysis/base/losses.h"
 #include "analysis/base/samples.h"
+
+/* SQL: the causes of loss for packets that found no working agent with their node's binding. */
+#define WITHOUT_AGENT                                                                  \
+    "cause IN ('unregistered', 'no-binding', 'no-neighbour', 'resolution-queue-full'," \
+    " 'stale-neighbour', 'agent-down', 'agent-hung', 'agent-isolated')"
 
 /* An agent in a window, or in a whole run. Values that are NAN do not count. */
 typedef struct standing {
@@ -28,10 +34,13 @@ typedef struct rank_sums {
 typedef struct collector {
     analysis_distribution *d;
     analysis_service_period period;
-    guint *most_serving;        /* by pool: in any window of the period, in the current run */
     guint n;                    /* agents, and ranks */
     standing *agents;           /* in the order of analysis_agents_sampled */
     rank_sums *ranks;           /* pool by pool */
+    /* The loads of the most and of the least loaded of all agents, summed over the windows of the
+     * current run; the length of these windows; and the means (double) of each run. */
+    double highest_sum, lowest_sum, run_served_s;
+    GArray *highest, *lowest;
     guint *first_rank;          /* by pool: index into `ranks` */
     double seconds;             /* of the runs, after the warm-up */
     /* The total length of the windows that had an agent in service, and of those that had several
@@ -97,7 +106,6 @@ static void collector_begin(collector *c, const GPtrArray *agents, bool by_name)
     c->agents = g_new0(standing, c->n + 1);
     c->ranks = g_new0(rank_sums, c->n + 1);
     c->first_rank = g_new0(guint, c->d->pools->len + 1);
-    c->most_serving = g_new0(guint, c->d->pools->len + 1);
     for (guint k = 0; k < c->d->pools->len; k++) {
         const analysis_pool *pool = c->d->pools->pdata[k];
         c->first_rank[k + 1] = c->first_rank[k] + pool->size;
@@ -125,26 +133,6 @@ static int by_pool_highest_first(const void *a, const void *b)
                               : (x->value < y->value) - (x->value > y->value);
 }
 
-/* Spread the values that begin `ranks`, up to the first NAN, evenly over m of the `size` ranks. The
- * highest value, the lowest value and the mean are preserved, and no rank skips the window. */
-static void stretch_ranks(double *ranks, guint size, guint m)
-{
-    guint k = 0;
-    while (k < size && !isnan(ranks[k]))
-        k++;
-    if (k == 0 || k == m)
-        return;
-    g_autofree double *values = g_memdup2(ranks, k * sizeof *ranks);
-    for (guint rank = 0; rank < size; rank++)
-        ranks[rank] = rank < m ? 0 : NAN;
-    /* Of k * m equal parts, each value covers m and each rank covers k. */
-    for (guint part = 0; part < k * m;) {
-        const guint end = MIN((part / k + 1) * k, (part / m + 1) * m);
-        ranks[part / k] += values[part / m] * (end - part) / k;
-        part = end;
-    }
-}
-
 /* Rank the agents of each pool by one of their values. Returns for each rank the value of the agent
  * that fills it, or NAN; g_free. */
 static double *ranked_values(const collector *c, analysis_ranked q)
@@ -162,11 +150,6 @@ static double *ranked_values(const collector *c, analysis_ranked q)
         place = i > 0 && all[i].pool == all[i - 1].pool ? place + 1 : 0;
         values[c->first_rank[all[i].pool] + place] = all[i].value;
     }
-    const bool by_window = q == ANALYSIS_RANKED_LOAD || q == ANALYSIS_RANKED_NODES;
-    if (by_window && c->period == ANALYSIS_SOME_ABSENT)
-        for (guint k = 0; k < c->d->pools->len; k++)
-            stretch_ranks(values + c->first_rank[k], c->first_rank[k + 1] - c->first_rank[k],
-                          c->most_serving[k]);
     return values;
 }
 
@@ -179,17 +162,6 @@ static bool is_in_period(const collector *c)
     if (c->period == ANALYSIS_SOME_ABSENT)
         return serving > 0 && serving < c->n;
     return c->period == ANALYSIS_WHOLE_TIME || serving == c->n;
-}
-
-static void note_most_serving(collector *c)
-{
-    if (!is_in_period(c))
-        return;
-    g_autofree guint *serving = g_new0(guint, c->d->pools->len + 1);
-    for (const standing *a = c->agents; a < c->agents + c->n; a++) {
-        serving[a->pool] += isnan(a->values[ANALYSIS_RANKED_LOAD]) ? 0 : 1;
-        c->most_serving[a->pool] = MAX(c->most_serving[a->pool], serving[a->pool]);
-    }
 }
 
 /* Add one value of the agents to the sums of their ranks. */
@@ -256,12 +228,15 @@ static void add_balance(collector *c, double seconds)
     }
     if (n == 0)
         return;
+    qsort(all, n, sizeof *all, by_pool_highest_first);
+    c->highest_sum += seconds * all[0].value;
+    c->lowest_sum += seconds * all[n - 1].value;
+    c->run_served_s += seconds;
     c->served_s += seconds;
     d->even += seconds * load / capacity;
     d->has_load = d->has_load || load > 0;
     if (load <= 0 || n < 2)     /* a single agent is no evidence of balance */
         return;
-    qsort(all, n, sizeof *all, by_pool_highest_first);
     c->loaded_s += seconds;
     d->peak_to_mean += seconds * all[0].value * n / sum;
     add_lorenz(d, all, n, capacity, load, seconds);
@@ -319,12 +294,6 @@ static bool add_windows(collector *c, const GPtrArray *agents, double warm_up_s)
 {
     const analysis_agent_samples *clock = agents->pdata[0];
     g_autoptr(GArray) windows = analysis_windows(clock, warm_up_s);
-    memset(c->most_serving, 0, c->d->pools->len * sizeof *c->most_serving);
-    if (c->period == ANALYSIS_SOME_ABSENT)
-        ANALYSIS_EACH_IN(const analysis_window, w, windows) {
-            measure_agents(c, agents, w->first, w->last);
-            note_most_serving(c);
-        }
     ANALYSIS_EACH_IN(const analysis_window, w, windows) {
         measure_agents(c, agents, w->first, w->last);
         add_window(c, sample_at(clock, w->last)->t_s - sample_at(clock, w->first)->t_s);
@@ -411,12 +380,16 @@ static void collect_run(collector *c, analysis_results *r, int64_t run_id, const
     bool sampled = add_windows(c, agents, warm_up_s);
     read_whole_run(c, r, run_id, agents);
     if (!sampled && end_s > warm_up_s) {
-        note_most_serving(c);
         add_window(c, end_s - warm_up_s);
         add_spread(c);
     }
     add_ranked(c, ANALYSIS_RANKED_QUEUE, 1);
     add_ranked(c, ANALYSIS_RANKED_LOST, 1);
+    if (c->run_served_s > 0) {
+        g_array_append_vals(c->highest, &(double){c->highest_sum / c->run_served_s}, 1);
+        g_array_append_vals(c->lowest, &(double){c->lowest_sum / c->run_served_s}, 1);
+    }
+    c->highest_sum = c->lowest_sum = c->run_served_s = 0;
     for (rank_sums *rank = c->ranks; rank < c->ranks + c->n; rank++) {
         rank->window_seconds += rank->weight[ANALYSIS_RANKED_LOAD];
         for (int q = 0; q < ANALYSIS_N_RANKED; q++) {
@@ -442,6 +415,15 @@ static double percentile_of(const GArray *sorted, guint percent)
     return place > 0 ? g_array_index(sorted, double, place - 1) : NAN;
 }
 
+/* Frees `means`, an array of double. */
+static analysis_sample finish_means(GArray *means)
+{
+    const analysis_sample sample = analysis_sample_of((const double *)(const void *)means->data,
+                                                      means->len);
+    g_array_unref(means);
+    return sample;
+}
+
 /* Frees the arrays of `sums`. */
 static analysis_rank finish_rank(const collector *c, rank_sums *sums)
 {
@@ -454,11 +436,8 @@ static analysis_rank finish_rank(const collector *c, rank_sums *sums)
                           .in_service = seconds > 0 ? filled_s / seconds : 0};
     if (rank.in_service > 1 - 1e-9)     /* the two sums differ by rounding */
         rank.in_service = 1;
-    for (int q = 0; q < ANALYSIS_N_RANKED; q++) {
-        rank.values[q] = analysis_sample_of((const double *)(const void *)sums->means[q]->data,
-                                            sums->means[q]->len);
-        g_array_unref(sums->means[q]);
-    }
+    for (int q = 0; q < ANALYSIS_N_RANKED; q++)
+        rank.values[q] = finish_means(sums->means[q]);
     g_array_unref(sums->loads);
     return rank;
 }
@@ -477,6 +456,8 @@ static void collector_finish(collector *c)
         for (guint k = 0; k < pool->size; k++)
             pool->ranks[k] = finish_rank(c, sums++);
     }
+    d->highest = finish_means(c->highest);
+    d->lowest = finish_means(c->lowest);
     d->incomplete = mean_over(d->incomplete, c->seconds);
     d->absent = c->several_absent ? NULL : d->absent;
     d->even = mean_over(d->even, c->served_s);
@@ -487,14 +468,15 @@ static void collector_finish(collector *c)
     g_free(c->agents);
     g_free(c->ranks);
     g_free(c->first_rank);
-    g_free(c->most_serving);
 }
 
 /* Runs of one configuration have the same agents, unless one ended before it recorded them. */
 analysis_distribution *analysis_distribution_during(analysis_results *r, const analysis_runs *runs,
                                                     bool by_name, analysis_service_period period)
 {
-    collector c = {.d = g_new0(analysis_distribution, 1), .period = period};
+    collector c = {.d = g_new0(analysis_distribution, 1), .period = period,
+                   .highest = g_array_new(FALSE, FALSE, sizeof(double)),
+                   .lowest = g_array_new(FALSE, FALSE, sizeof(double))};
     c.d->pools = g_ptr_array_new_with_free_func(pool_free);
     c.d->limited = true;
     ANALYSIS_EACH_IN(const int64_t, run_id, runs->run_ids) {
@@ -507,6 +489,7 @@ analysis_distribution *analysis_distribution_during(analysis_results *r, const a
     collector_finish(&c);
     const analysis_sample overloaded = analysis_metric(r, runs, "overloaded_share");
     c.d->overloaded = overloaded.n == runs->run_ids->len ? overloaded.mean : NAN;
+    c.d->unserved = analysis_loss_share(r, runs->ids, WITHOUT_AGENT);
     return c.d;
 }
 

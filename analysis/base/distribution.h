@@ -7,7 +7,8 @@
  * replications are taken by rank. Means by name would make every policy look balanced.
  *
  * Ranks are comparable only if they are means over the same time. So the windows in which all
- * agents are in service are kept apart from the others, in which the survivors carry more.
+ * agents are in service are kept apart from the others, in which the survivors carry more. If the
+ * number of survivors varies, the last ranks are filled during only a part of those windows.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -16,6 +17,9 @@
 #include "analysis/base/results.h"
 
 enum { ANALYSIS_LORENZ_STEPS = 120 };
+
+/* Displays omit a smaller `unserved`, which hardly changes the loads. */
+#define ANALYSIS_LEAST_UNSERVED 0.02
 
 /* Each is ranked by itself: load and nodes in each window, the others in each run. */
 typedef enum analysis_ranked {
@@ -55,8 +59,10 @@ typedef struct analysis_distribution {
     double overloaded;          /* mean of the metric overloaded_share; NAN if a run lacks it */
     double incomplete;          /* share of the time in which some agent was out of service */
     const char *absent;         /* name of the agent that was out of service, if only one was */
+    double unserved;            /* share of the packets that found no agent, and so add no load */
     /* The rest are means over windows, NAN if there are none. Unless `limited`, loads are in bit/s,
      * and all agents have the same weight. */
+    analysis_sample highest, lowest;    /* of all agents, whatever their pools; a value per run */
     double even;                /* the load that every agent would have with perfect balance */
     double peak_to_mean, gini;  /* like `lorenz`, only of windows with several agents in service */
     bool has_load;
@@ -69,8 +75,8 @@ typedef struct analysis_distribution {
  * for a single run only. */
 analysis_distribution *analysis_distribution_of(analysis_results *results,
                                                 const analysis_runs *runs, bool by_name);
-/* The same for a part of the time. `overloaded`, `incomplete`, `absent`, and the ranks of queues
- * and losses are still those of whole runs. */
+/* The same for a part of the time. `overloaded`, `incomplete`, `absent`, `unserved`, and the ranks
+ * of queues and losses are still those of whole runs. */
 analysis_distribution *analysis_distribution_during(analysis_results *results,
                                                     const analysis_runs *runs, bool by_name,
                                                     analysis_service_period period);

@@ -8,6 +8,7 @@
 #include "analysis/base/format.h"
 #include "analysis/base/hazards.h"
 #include "analysis/base/metrics.h"
+#include "analysis/base/omitted.h"
 #include "analysis/base/outage_mix.h"
 #include "analysis/base/probes.h"
 #include "analysis/base/typical.h"
@@ -208,7 +209,9 @@ double analysis_plot_bound_reach(const analysis_plot *p, const analysis_runs *ru
 {
     const double queued = strcmp(metric, "loss_ratio") == 0
         ? analysis_queued_share(p->results, runs) : 0;
-    return queued > 0 ? analysis_metric(p->results, runs, metric).mean + queued : NAN;
+    const bool is_bound = queued > 0 && analysis_runs_give_lower_bound(
+                                            p->results, runs, analysis_metric_row_find(metric));
+    return is_bound ? analysis_metric(p->results, runs, metric).mean + queued : NAN;
 }
 
 const char *analysis_plot_qualified(analysis_plot *p, const char *metric, const char *label)

@@ -1,8 +1,8 @@
-/* Selects the paired replications for a report. Means over different replications would differ by
- * their traffic rather than by the policy, and contradict the verdict.
+/* Selects the paired replications for figures and reports. Means over different replications
+ * would differ by their traffic rather than by the policy, and contradict `compare`.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "analysis/report/report_html.h"
+#include "analysis/figures/plot.h"
 
 /* Appends SQL rows (run, point). A policy may lack a varied key of [policy], so those keys do not
  * tell points apart. `points` numbers the distinct settings. */
@@ -23,7 +23,7 @@ static void put_runs_with_point(const analysis_subject *subject, const analysis_
                                point);
 }
 
-GArray *analysis_report_paired(const analysis_subject *subject)
+GArray *analysis_subject_paired(const analysis_subject *subject)
 {
     g_autoptr(GPtrArray) points = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GString) rows = g_string_new(NULL);
