@@ -384,12 +384,14 @@ static const char *heading_with_absences(const agent_view *v)
                           most - least > 0.005 ? "≤" : "", analysis_time_share_text(most));
 }
 
-static void add_short_table(GPtrArray *tables, const agent_view *v)
+static void add_short_table(GPtrArray *tables, const agent_view *v, guint most_agents)
 {
     const bool has_periods = has_absences(v);
     GArray *rows = add_empty_table(tables, has_periods
         ? heading_with_absences(v) : agent_heading(v, ANALYSIS_RANKED_LOAD, false));
-    if (!has_periods)
+    if (!has_periods && v->pools == 1 && v->lines->len <= most_agents)
+        add_chosen_rows(rows, v, ANALYSIS_RANKED_LOAD, most_agents);
+    else if (!has_periods)
         add_extreme_rows(rows, v, "");
     for (int k = ANALYSIS_ALL_SERVE; has_periods && k <= ANALYSIS_SOME_ABSENT; k++) {
         const analysis_service_period period = (analysis_service_period)k;
@@ -408,7 +410,7 @@ GPtrArray *analysis_load_table(analysis_results *r, analysis_runs *const *column
     if (!has_one_unit(&v))
         add_load_table(tables, &v, most_agents);
     else if (v.lines->len > 0 && v.window_s > 0)
-        add_short_table(tables, &v);
+        add_short_table(tables, &v, most_agents);
     view_clear(&v);
     return tables;
 }

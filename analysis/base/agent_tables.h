@@ -24,7 +24,8 @@ typedef struct analysis_agent_table {
  * most_agents agents keeps those with the highest values, and says so. */
 GPtrArray *analysis_agent_tables(analysis_results *results, analysis_runs *const *columns, guint n,
                                  guint most_agents);
-/* The short form: one table, with the highest and the lowest load of all agents. If only some have
- * a capacity, it is the table of ranked loads of analysis_agent_tables. */
+/* The short form: one table, with every rank of a few equal agents that are always in service, and
+ * otherwise the highest and the lowest load of all agents. If only some have a capacity, it is the
+ * table of ranked loads of analysis_agent_tables. */
 GPtrArray *analysis_load_table(analysis_results *results, analysis_runs *const *columns, guint n,
                                guint most_agents);

@@ -8,9 +8,6 @@
 /* A condition on table `note`: the note says that many packets of the run bypassed the agents. */
 #define ANALYSIS_IS_BYPASS "text GLOB 'delays are those of tunnelled*'"
 
-/* Part of the note of a run whose nodes started after the warm-up. */
-#define ANALYSIS_LATE_START "the first nodes register only after the warm-up"
-
 /* A condition on table `note`. These are the notes of models/hazards.c, and that of models/world.c
  * about nodes that a reassignment leaves without an agent. */
 #define ANALYSIS_IS_HAZARD                                                                  \

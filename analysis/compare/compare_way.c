@@ -92,7 +92,7 @@ bool analysis_compare_possible(const analysis_comparison *c, analysis_way *out)
 static void put_uncertain_gap(const analysis_comparison *c, size_t n, GString *out)
 {
     const analysis_compare_side plain = {c, static_dhaad_of(c)};
-    g_string_append_printf(out, "    n/a: gap (%.1f %% to %.1f %%) uncertain with %zu run%s",
+    g_string_append_printf(out, "    n/a: gap (%.0f to %.0f %%) uncertain with %zu run%s",
                            100 * analysis_compare_mean(&plain, "peak_load"),
                            100 * analysis_compare_mean(&plain, "peak_load_lpt"), n,
                            n == 1 ? "" : "s");

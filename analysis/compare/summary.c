@@ -377,7 +377,7 @@ static void put_summary_losses(table *t)
     ANALYSIS_EACH(const analysis_loss, line, lines) {
         for (guint i = 0; i < t->n; i++)
             values[i] = analysis_loss_value(t->results, t->columns[i], line);
-        const char *expected = t->style->details ? NULL : analysis_cause_row(line->cause);
+        const char *expected = analysis_cause_row(line->cause);
         g_autofree char *label = g_strdup_printf("  %s", expected ? expected : line->words);
         put_summary_row(t, label, &count, NAN, values);
         if (expected)
