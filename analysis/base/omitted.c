@@ -43,7 +43,10 @@ static const omission omissions[] = {
      .predicate = "leaves more outages unfinished"},
     {"^signalling_outage_", "signalling_outages_unfinished", .all = "signalling_outages",
      .matters = 0.01, .censored = true, .predicate = "leaves more signalling outages unfinished"},
-    {"^outage_(mean|max)", "moves_failed", .others = "moves", .matters = 0.05,
+    /* A reassignment that failed may have interrupted its node for longer than any other. */
+    {"^outage_max", "moves_failed", .others = "moves", .matters = 0.01, .censored = true,
+     .predicate = "fails to complete more reassignments"},
+    {"^outage_mean", "moves_failed", .others = "moves", .matters = 0.05,
      .predicate = "fails to complete more reassignments"},
     {"^ike_setup_", "ike_given_up", .others = "ike_handshakes", .matters = 0.01, .censored = true,
      .predicate = "abandons more handshakes"},

@@ -202,9 +202,9 @@ static void follow_return(model_measure *m, int64_t second, uint32_t agent)
     double mean = mean_load(m, second, MIN(n, LOAD_WINDOW_S), agent, &own);
     if (mean <= 0)
         return;
-    x->is_compared = true;
+    x->compared_ns = (second + 1) * SIM_SECOND_NS - x->ended_ns;
     if (x->share_ns < 0 && own >= SHARE * mean)
-        x->share_ns = (second + 1) * SIM_SECOND_NS - x->ended_ns;
+        x->share_ns = x->compared_ns;
     if (n >= LOAD_WINDOW_S)
         x->overshoot = MAX(x->overshoot, own / mean);
 }

@@ -19,7 +19,8 @@ typedef struct failed {
     balance survivors;              /* load of the serving agents, if at least two */
     /* from the agent's return until its load reaches SHARE of the mean; -1: not seen */
     int64_t share_ns;
-    bool is_compared;               /* its load after the return was compared with that of others */
+    /* from the agent's return until its load was last compared with that of others; 0: never */
+    int64_t compared_ns;
     /* the agent's largest load after its return, over the mean of all serving agents; -1: not
      * measured */
     double overshoot;
