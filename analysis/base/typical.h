@@ -11,6 +11,7 @@
 typedef struct analysis_typical {
     int64_t run_id, replication;
     guint of;                   /* number of replications to choose from */
+    bool is_extreme;            /* a policy's best or worst in loss, overload, delay or queue */
 } analysis_typical;
 
 /* The runs that take part in the choice, as "1, 2, 5": run_ids, and the comparable runs of other
@@ -18,5 +19,5 @@ typedef struct analysis_typical {
 char *analysis_typical_peers(analysis_results *results, const GArray *run_ids);
 /* The typical one among the replications of run_id, which is one of `peers`. */
 analysis_typical analysis_typical_of(analysis_results *results, const char *peers, int64_t run_id);
-/* "the most typical of 20 in ranking, loss, overload and delay". */
+/* "the most typical of 20 in ranking, loss, overload and delay"; if extreme, "one of 20". */
 const char *analysis_typical_words(const analysis_typical *typical);

@@ -4,7 +4,9 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/agent_limit.h"
 #include "analysis/base/format.h"
+#include "analysis/base/metrics.h"
 #include "analysis/figures/drain.h"
 #include "analysis/figures/failure_marks.h"
 #include "analysis/figures/figure_time.h"
@@ -151,14 +153,42 @@ static const char *overflow_words(analysis_plot *p, const char *id)
         : analysis_print("; %.*f %% lost in full queues", share < 0.0995, 100 * share);
 }
 
-static void put_peak_heading(analysis_plot *p, int64_t run_id)
+/* The peak queue varies widely between replications, so the mean follows if it is far off. */
+static const char *mean_peak_words(analysis_plot *p, guint g, double peak)
 {
+    const analysis_sample all = analysis_metric(p->results, analysis_plot_group(p, g),
+                                                "peak_queue_packets");
+    if (!(fabs(peak - all.mean) > fmax(0.25 * all.mean, 1)))
+        return "";
+    return analysis_print(" (mean of %zu runs: %s)", all.n, analysis_format_count(round(all.mean)));
+}
+
+/* A queue can exceed its limit, because it always accepts signalling that has priority. */
+static const char *priority_words(analysis_plot *p, int64_t run_id)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(p->results, run_id,
+        "SELECT node_id, value FROM metric WHERE run_id = ?1 AND name = 'peak_queue_packets'"
+        " AND node_id IS NOT NULL AND EXISTS (SELECT 1 FROM run_param WHERE run_id = ?1"
+        " AND key GLOB 'home-agent*.signalling-priority' AND value = 'on')"
+        " ORDER BY value DESC LIMIT 1");
+    if (!analysis_row(p->results, s))
+        return "";
+    const double limit = analysis_agent_limit(p->results, run_id, sqlite3_column_int64(s, 0),
+                                              "queue-limit", "agent-queue-limit");
+    return limit > 0 && sqlite3_column_double(s, 1) > limit
+        ? analysis_print(", limit %s plus signalling", analysis_format_count(limit)) : "";
+}
+
+static void put_peak_heading(analysis_plot *p, guint g)
+{
+    const int64_t run_id = analysis_plot_run(p, g);
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
     const double peak = analysis_time_peak(p, id);
     if (peak > 0)
-        analysis_plot_heading(p, analysis_print("peak queue of the run: %s packet%s%s",
+        analysis_plot_heading(p, analysis_print("peak queue of the run: %s packet%s%s%s%s",
                                                 analysis_format_count(peak), peak == 1 ? "" : "s",
-                                                overflow_words(p, id)),
+                                                mean_peak_words(p, g, peak),
+                                                priority_words(p, run_id), overflow_words(p, id)),
                               ANALYSIS_SMALL_FONT);
 }
 
@@ -192,7 +222,7 @@ void analysis_time_put_lanes(analysis_plot *p, const series *s, agents *a, guint
     const int step = lane_step(a), right = p->width - ANALYSIS_MARGIN - name_room(p, a) - NAME_GAP;
     int lane = 0;
     analysis_plot_heading(p, p->labels[g], ANALYSIS_LARGE_FONT);
-    put_peak_heading(p, a->panels[g].run_id);
+    put_peak_heading(p, g);
     const int top = p->top + ANALYSIS_HEADING_GAP;
     analysis_plot_y_label(p, s->label, top, step * a->n_named);
     analysis_time_choose_agents(p, s, a, g, 1);

@@ -10,6 +10,10 @@
  * the marks: a shorter gap than this fraction of the axis would be narrower than a pixel. */
 enum { FIRST_OBJECT = 1000, STEPS = 800 };
 
+/* Fluid mode rounds packets and bytes separately, which can leave a dropped "packet" of a few bytes
+ * at a queue that is not full. A real packet has at least an IPv6 header. */
+enum { LEAST_BYTES = 40 };
+
 static void put_overflow_mark(analysis_plot *p, int index, double from_s, double to_s)
 {
     analysis_plot_add(p, "set object %d rectangle from %.10g, graph 0 to %.10g, graph 0.14 front "
@@ -20,7 +24,8 @@ static void put_overflow_mark(analysis_plot *p, int index, double from_s, double
 bool analysis_plot_has_overflows(analysis_plot *p, const char *ids)
 {
     return analysis_has_table(p->results, "queue_drop") &&
-           analysis_any(p->results, "SELECT 1 FROM queue_drop WHERE run_id IN (%s)", ids);
+           analysis_any(p->results, "SELECT 1 FROM queue_drop WHERE run_id IN (%s) AND bytes >= %d",
+                        ids, LEAST_BYTES);
 }
 
 int analysis_plot_mark_overflows(analysis_plot *p, int64_t run_id,
@@ -35,7 +40,7 @@ int analysis_plot_mark_overflows(analysis_plot *p, int64_t run_id,
     ANALYSIS_EACH_IN(const analysis_load_sample, sample, agent->samples) {
         const double since_s = fmax(sampled_s, from_s), until_s = fmin(sample->t_s, to_s);
         sampled_s = sample->t_s;
-        if (sample->overflow_packets <= 0 || until_s <= since_s)
+        if (sample->overflow_bytes < LEAST_BYTES || until_s <= since_s)
             continue;
         if (since_s > ended_s + least_s) {
             put_overflow_mark(p, marks++, began_s, ended_s);

@@ -5,26 +5,35 @@
 #include <math.h>
 
 #include "analysis/base/format.h"
-#include "analysis/base/probes.h"
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
 #include "analysis/figures/node_service.h"
 
 /* The time axis is divided into STEPS intervals of about one pixel. */
 enum { STEPS = 800, LANE_HEIGHT = 30, HEADING_ROOM = 8, LANE_ROOM = 6 };
+enum { COVER_TAG = 900 };       /* of a gnuplot object and a label */
 
 #define COLOUR "'#7a0177'"
 
+/* The lane of lost packets is omitted if no second of any run has this loss, in percent. */
+static const double LEAST_LOSS_PERCENT = 1;
+
+typedef struct unserved_lane {
+    double values[STEPS];       /* the largest value in each interval */
+    double most;
+} unserved_lane;
+
 typedef struct unserved_run {
-    int nodes[STEPS];           /* the largest number in each interval */
-    int most;
-    bool outages, rejections;   /* which reasons occur */
+    unserved_lane nodes, loss;  /* a number of nodes; the percentage of packets that were lost */
+    bool failed, rejected;      /* which reasons occur in `nodes` */
+    double loss_from_s;         /* the loss is recorded from here on; NAN: not at all */
 } unserved_run;
 
+/* The lanes of all runs have the same axes and the same content, so that they are comparable. */
 struct analysis_unserved {
     double from_s, to_s;
-    int most;                   /* of all runs, since their lanes have the same axis */
-    bool unprobed;              /* see adds_unprobed; all lanes do so or none, to be comparable */
+    double most_nodes, most_loss;
+    bool counts_failed;         /* see needs_failed_count */
     unserved_run runs[];        /* by group */
 };
 
@@ -41,19 +50,13 @@ struct analysis_unserved {
     "  lead(t_ns, 1, 9e18) OVER (PARTITION BY mn_id ORDER BY t_ns) AS to_ns FROM cause" \
     "  WHERE kind <> 'refused' OR previous IS NOT 'refused')"
 
-/* SQL: the periods without service as node, start, end and whether it is an outage, sorted by node
- * and start. A censored outage is recorded only up to its last lost packet; it continues while the
- * failure lasts, until the node's next event. The second argument is true to add the times at a
- * failed agent, and the third is false to omit rejections. */
+/* SQL: the periods without a working agent as node, start, end and whether the agent has failed,
+ * sorted by node and start. The second argument is true to include the times at a failed agent, and
+ * the third to include rejections. */
 #define PERIODS \
-    STAYS " SELECT o.mn_id, o.began_ns / 1e9, iif(censored, max(o.ended_ns, min(" \
-    "  coalesce(f.ended_ns, 9e18), coalesce(to_ns, 0))), o.ended_ns) / 1e9, 1 FROM outage o" \
-    "  LEFT JOIN failure f USING (run_id, failure) LEFT JOIN stay s ON s.mn_id = o.mn_id" \
-    "  AND o.ended_ns >= from_ns AND o.ended_ns < to_ns AND s.kind <> 'mn-left'" \
-    "  AND from_ns <= o.began_ns WHERE o.run_id = ?1" \
-    " UNION ALL SELECT mn_id, max(from_ns, began_ns) / 1e9, min(to_ns, coalesce(ended_ns, 9e18))" \
+    STAYS " SELECT mn_id, max(from_ns, began_ns) / 1e9, min(to_ns, coalesce(ended_ns, 9e18))" \
     "  / 1e9, 1 FROM failure f JOIN stay s ON agent = f.node_id WHERE f.run_id = ?1" \
-    "  AND f.kind <> 'leave' AND s.kind <> 'refused' AND %d" \
+    "  AND f.kind <> 'leave' AND s.kind NOT IN ('refused', 'mn-left') AND %d" \
     " UNION ALL SELECT mn_id, from_ns / 1e9, to_ns / 1e9, 0 FROM stay WHERE kind = 'refused'" \
     "  AND %d ORDER BY 1, 2"
 
@@ -83,12 +86,18 @@ static bool has_takeovers(analysis_results *r, int64_t run_id)
                            " 'system.kind' AND value IN ('haha', 'active-standby')", run_id);
 }
 
-/* With probes, only a few nodes have outages, and chance decides how many of them a failure hits.
- * The other nodes of a failed agent are then added, if the events tell which they are. */
-static bool adds_unprobed(analysis_results *r, int64_t run_id)
+static bool has_downloads(analysis_results *r, int64_t run_id)
 {
-    return analysis_probe_note(r, analysis_print("%" G_GINT64_FORMAT, run_id)) &&
-           !has_takeovers(r, run_id) && !analysis_stays_unknown(r, run_id);
+    return analysis_any(r, "SELECT 1 FROM metric WHERE run_id = %" G_GINT64_FORMAT " AND name IN"
+                           " ('download_time_mean', 'downloads_unfinished') AND value > 0", run_id);
+}
+
+/* Stalled downloads send few packets, so their loss understates a failure. The nodes of a failed
+ * agent are then counted, if the events tell which they are. */
+static bool needs_failed_count(analysis_results *r, int64_t run_id)
+{
+    return has_downloads(r, run_id) && !has_takeovers(r, run_id) &&
+           !analysis_stays_unknown(r, run_id) && !analysis_lacks_session_ends(r, run_id);
 }
 
 /* The changes of the number of nodes, by time. Overlapping periods of a node count once. */
@@ -99,20 +108,20 @@ static GArray *read_count_changes(analysis_results *r, int64_t run_id, const ana
     int64_t node = -1;
     double counted_s = 0;
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, PERIODS, has_abandoned(r, run_id),
-                                               u->unprobed,
+                                               u->counts_failed,
                                                !analysis_lacks_session_ends(r, run_id));
     while (analysis_row(r, s)) {
         const double began_s = sqlite3_column_double(s, 1), ended_s = sqlite3_column_double(s, 2);
-        const bool is_outage = sqlite3_column_int(s, 3);
+        const bool at_failed = sqlite3_column_int(s, 3);
         if (sqlite3_column_int64(s, 0) != node)
             counted_s = u->from_s;
         node = sqlite3_column_int64(s, 0);
         const count_change period[] = {{fmax(began_s, counted_s), 1}, {fmin(ended_s, u->to_s), -1}};
-        if (period[1].t_s <= period[0].t_s || (!is_outage && ended_s - began_s < NEXT_ATTEMPT_S))
+        if (period[1].t_s <= period[0].t_s || (!at_failed && ended_s - began_s < NEXT_ATTEMPT_S))
             continue;
         g_array_append_vals(changes, period, 2);
         counted_s = period[1].t_s;
-        *(is_outage ? &run->outages : &run->rejections) = true;
+        *(at_failed ? &run->failed : &run->rejected) = true;
     }
     g_array_sort(changes, by_change_time);
     return changes;
@@ -123,20 +132,43 @@ static double step_start_s(const analysis_unserved *u, int step)
     return u->from_s + (u->to_s - u->from_s) * step / STEPS;
 }
 
-static void count_unserved(const analysis_unserved *u, const GArray *changes, unserved_run *run)
+static void count_unserved(const analysis_unserved *u, const GArray *changes, unserved_lane *lane)
 {
     guint next = 0;
     int nodes = 0;
     for (int step = 0; step < STEPS; step++) {
-        run->nodes[step] = nodes;
+        lane->values[step] = nodes;
         for (; next < changes->len; next++) {
             const count_change *change = &g_array_index(changes, count_change, next);
             if (change->t_s >= step_start_s(u, step + 1))
                 break;
             nodes += change->by;
-            run->nodes[step] = MAX(run->nodes[step], nodes);
+            lane->values[step] = fmax(lane->values[step], nodes);
         }
-        run->most = MAX(run->most, run->nodes[step]);
+        lane->most = fmax(lane->most, lane->values[step]);
+    }
+}
+
+/* A run records the packets of each second from its first failure on. */
+static void read_loss_lane(analysis_results *r, int64_t run_id, const analysis_unserved *u,
+                           unserved_run *run)
+{
+    run->loss_from_s = NAN;
+    if (!analysis_has_table(r, "failure_second"))
+        return;
+    const double steps_per_s = STEPS / (u->to_s - u->from_s);
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
+        "SELECT t_ns / 1e9, 100. * lost_packets / max(lost_packets + delivered_packets, 1)"
+        " FROM failure_second WHERE run_id = ?1 ORDER BY t_ns");
+    while (analysis_row(r, s)) {
+        const double end_s = sqlite3_column_double(s, 0), percent = sqlite3_column_double(s, 1);
+        const double first = floor((end_s - 1 - u->from_s) * steps_per_s);
+        const double end = ceil((end_s - u->from_s) * steps_per_s);
+        run->loss_from_s = fmin(run->loss_from_s, end_s - 1);
+        for (int step = (int)fmin(fmax(first, 0), STEPS); step < fmin(end, STEPS); step++) {
+            run->loss.values[step] = fmax(run->loss.values[step], percent);
+            run->loss.most = fmax(run->loss.most, percent);
+        }
     }
 }
 
@@ -145,14 +177,18 @@ analysis_unserved *analysis_unserved_read(analysis_plot *p, double from_s, doubl
     analysis_unserved *u = g_malloc0(sizeof *u + p->shown * sizeof(unserved_run));
     u->from_s = from_s;
     u->to_s = to_s;
-    u->unprobed = true;
+    u->counts_failed = true;
     for (guint g = 0; g < p->shown; g++)
-        u->unprobed = u->unprobed && adds_unprobed(p->results, analysis_plot_run(p, g));
-    for (guint g = 0; g < p->shown; g++) {
-        g_autoptr(GArray) changes = read_count_changes(p->results, analysis_plot_run(p, g), u,
-                                                       &u->runs[g]);
-        count_unserved(u, changes, &u->runs[g]);
-        u->most = MAX(u->most, u->runs[g].most);
+        u->counts_failed = u->counts_failed &&
+                           needs_failed_count(p->results, analysis_plot_run(p, g));
+    for (guint g = 0; g < p->shown && to_s > from_s; g++) {
+        const int64_t run_id = analysis_plot_run(p, g);
+        unserved_run *run = &u->runs[g];
+        g_autoptr(GArray) changes = read_count_changes(p->results, run_id, u, run);
+        count_unserved(u, changes, &run->nodes);
+        read_loss_lane(p->results, run_id, u, run);
+        u->most_nodes = fmax(u->most_nodes, run->nodes.most);
+        u->most_loss = fmax(u->most_loss, run->loss.most);
     }
     return u;
 }
@@ -162,48 +198,98 @@ void analysis_unserved_free(analysis_unserved *u)
     g_free(u);
 }
 
-bool analysis_unserved_any(const analysis_unserved *u, guint g)
+static bool has_loss_lane(const analysis_unserved *u, guint g)
 {
-    return u->runs[g].most > 0;
+    return u->most_loss >= LEAST_LOSS_PERCENT && !isnan(u->runs[g].loss_from_s);
 }
 
-static const char *unserved_heading(analysis_plot *p, const analysis_unserved *u, guint g)
+bool analysis_unserved_any(const analysis_unserved *u, guint g)
+{
+    return u->runs[g].nodes.most > 0 || has_loss_lane(u, g);
+}
+
+/* Begins a lane below the last panel. Its axis ends at `top`. */
+static void begin_unserved_lane(analysis_plot *p, const analysis_unserved *u, const char *heading,
+                                double top, bool is_lowest)
+{
+    const analysis_panel above = p->panel;
+    p->top = p->height + HEADING_ROOM;
+    analysis_plot_heading(p, heading, ANALYSIS_SMALL_FONT);
+    analysis_plot_panel(p, above.left, above.right, p->top + LANE_ROOM, LANE_HEIGHT);
+    analysis_plot_time_axis(p, u->from_s, u->to_s, is_lowest);
+    analysis_plot_add(p, "set yrange [0:%.0f]; set ytics (0, %.0f)", top, top);
+}
+
+/* Writes the values into the data block that was begun last, and draws them. */
+static void fill_unserved_lane(analysis_plot *p, const analysis_unserved *u,
+                               const unserved_lane *lane, int block)
+{
+    for (int first = 0, end = 1; end <= STEPS; end++) {
+        if (end < STEPS && lane->values[end] == lane->values[first])
+            continue;
+        if (lane->values[first] > 0)
+            analysis_plot_numbers(p, (double[]){step_start_s(u, first), step_start_s(u, end),
+                                                lane->values[first]}, 3);
+        first = end;
+    }
+    if (lane->most == 0)
+        analysis_plot_add(p, "plot NaN notitle");
+    else
+        analysis_plot_add(p, "plot %s index %d using 1:3:1:2:(0):3 with boxxyerror fs solid border "
+                             "lc rgb " COLOUR " fc rgb " COLOUR " notitle", p->file, block);
+}
+
+static void put_nodes_lane(analysis_plot *p, const analysis_unserved *u, guint g)
 {
     const unserved_run *run = &u->runs[g];
     const char *id = analysis_print("%" G_GINT64_FORMAT, analysis_plot_run(p, g));
-    const bool is_sample = analysis_scale_of(p->results, id) > 1;
-    const char *outage = u->unprobed ? "at a failed agent or in an outage"
-                       : analysis_probe_note(p->results, id) ? "with probes in an outage"
-                                                             : "in an outage";
-    const char *reason = !run->rejections ? outage
-                       : run->outages ? analysis_print("%s, or rejected", outage)
-                                      : "rejected and without an agent";
-    return analysis_print("%snodes %s: up to %s", is_sample ? "sampled " : "", reason,
-                          analysis_format_count(run->most));
+    const char *reason = !run->failed ? "rejected and without an agent"
+                       : run->rejected ? "at a failed agent, or rejected" : "at a failed agent";
+    const char *heading = analysis_print("%snodes %s: up to %s",
+                                         analysis_scale_of(p->results, id) > 1 ? "sampled " : "",
+                                         reason, analysis_format_count(run->nodes.most));
+    begin_unserved_lane(p, u, heading, u->most_nodes, g + 1 == p->shown && !has_loss_lane(u, g));
+    fill_unserved_lane(p, u, &run->nodes,
+                       analysis_plot_block(p, "nodes without service", "from-s to-s nodes"));
+}
+
+/* The time before the record is covered, because an empty lane would mean that nothing was lost. */
+static void cover_unrecorded(analysis_plot *p, const analysis_unserved *u, double until_s)
+{
+    const double share = fmin((until_s - u->from_s) / (u->to_s - u->from_s), 1);
+    if (share <= 0)
+        return;
+    analysis_plot_add(p, "set object %d rectangle from graph 0, graph 0 to graph %.6f, graph 1 "
+                         "back fc rgb '#f5edd6' fs solid noborder", COVER_TAG, share);
+    const double room = share * (p->panel.right - p->panel.left);
+    const char *words = "not recorded";
+    if (analysis_plot_text_width(p, words, ANALYSIS_SMALL_FONT) >= room)
+        words = "n/a";
+    if (analysis_plot_text_width(p, words, ANALYSIS_SMALL_FONT) < room)
+        analysis_plot_add(p, "set label %d '%s' at graph %.6f, graph 0.5 center front font SMALL",
+                          COVER_TAG, words, share / 2);
+}
+
+static void put_loss_lane(analysis_plot *p, const analysis_unserved *u, guint g)
+{
+    const bool understates = !u->counts_failed &&
+                             has_downloads(p->results, analysis_plot_run(p, g));
+    const char *heading = analysis_print("%% of packets lost in each second%s",
+                                         understates ? " (stalled downloads send few)" : "");
+    begin_unserved_lane(p, u, heading, 100, g + 1 == p->shown);
+    cover_unrecorded(p, u, u->runs[g].loss_from_s);
+    fill_unserved_lane(p, u, &u->runs[g].loss,
+                       analysis_plot_block(p, "packets lost", "from-s to-s percent"));
+    analysis_plot_add(p, "unset object %d; unset label %d", COVER_TAG, COVER_TAG);
 }
 
 void analysis_unserved_draw(analysis_plot *p, const analysis_unserved *u, guint g)
 {
-    const unserved_run *run = &u->runs[g];
     const analysis_panel above = p->panel;
-    if (run->most == 0)
-        return;
-    p->top = p->height + HEADING_ROOM;
-    analysis_plot_heading(p, unserved_heading(p, u, g), ANALYSIS_SMALL_FONT);
-    analysis_plot_panel(p, above.left, above.right, p->top + LANE_ROOM, LANE_HEIGHT);
-    analysis_plot_time_axis(p, u->from_s, u->to_s, g + 1 == p->shown);
-    analysis_plot_add(p, "set yrange [0:%d]; set ytics (0, %d)", u->most, u->most);
-    const int block = analysis_plot_block(p, "nodes without service", "from-s to-s nodes");
-    for (int first = 0, end = 1; end <= STEPS; end++) {
-        if (end < STEPS && run->nodes[end] == run->nodes[first])
-            continue;
-        if (run->nodes[first] > 0)
-            analysis_plot_numbers(p, (double[]){step_start_s(u, first), step_start_s(u, end),
-                                                run->nodes[first]}, 3);
-        first = end;
-    }
-    analysis_plot_add(p, "plot %s index %d using 1:3:1:2:(0):3 with boxxyerror fs solid border "
-                         "lc rgb " COLOUR " fc rgb " COLOUR " notitle", p->file, block);
+    if (u->runs[g].nodes.most > 0)
+        put_nodes_lane(p, u, g);
+    if (has_loss_lane(u, g))
+        put_loss_lane(p, u, g);
     p->panel = above;           /* the figure derives its tics from the size of its own panels */
 }
 

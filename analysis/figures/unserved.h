@@ -1,5 +1,6 @@
-/* The mobile nodes that are known to have no service, over time. The samples of agents do not show
- * them: such a node may still have a binding, and its traffic may be missing from every load.
+/* Lanes for the loss of service over time: the packets lost in each second, and the nodes that are
+ * known to lack a working agent. The samples of agents do not show this: a node without service may
+ * still have a binding, and its traffic may be missing from every load.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -8,14 +9,14 @@
 
 typedef struct analysis_unserved analysis_unserved;
 
-/* Counts the nodes in an outage and the rejected nodes between two times, for all runs shown. */
+/* Reads the lanes between two times, for all runs shown. */
 analysis_unserved *analysis_unserved_read(analysis_plot *plot, double from_s, double to_s);
 void analysis_unserved_free(analysis_unserved *unserved);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_unserved, analysis_unserved_free)
 
-/* Does the run of this group have such nodes? */
+/* Does the run of this group have a lane? */
 bool analysis_unserved_any(const analysis_unserved *unserved, guint group);
-/* If it does, draws their number below the last panel. This changes the range and the tics of the y
+/* If it does, draws its lanes below the last panel. This changes the range and the tics of the y
  * axis. The last group gets the labels of the time axis. */
 void analysis_unserved_draw(analysis_plot *plot, const analysis_unserved *unserved, guint group);
 
