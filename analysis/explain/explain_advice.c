@@ -14,6 +14,7 @@
 #define OF_NODE " run_id = ?1 AND (mn_id = ?2 OR ?2 < 0)"
 
 #define CHART "`mip6sim chart SCENARIO --about NODE --lost` shows a node's lost messages."
+#define OVERLOADS "`explain --agent` shows when an agent was overloaded, and by whose traffic."
 #define DEFENCES "The sections [defence] and [ipsec] have the countermeasures."
 
 /* These texts hold for any settings under which their reason can occur. */
@@ -23,8 +24,8 @@ static const char *const involved_keys[ANALYSIS_N_REASONS] = {
     [ANALYSIS_REASON_SIGNALLING] = "`start-window` and `lifetime` in [mobile-nodes] determine how "
                                    "registrations are spread over time.",
     [ANALYSIS_REASON_FLOOD] = DEFENCES,
-    [ANALYSIS_REASON_BACKLOG] = "`explain --agent` shows when an agent was overloaded, and by "
-                                "whose traffic.",
+    [ANALYSIS_REASON_BACKLOG] = OVERLOADS,
+    [ANALYSIS_REASON_LONG_QUEUE] = OVERLOADS,
     [ANALYSIS_REASON_LOST_ANSWER] = CHART,
     [ANALYSIS_REASON_LOST_UPDATE] = CHART,
     [ANALYSIS_REASON_UNANSWERED] = CHART,
@@ -205,7 +206,16 @@ static const char *handover_advice(const advice_case *c)
 static const char *expiry_advice(const advice_case *c)
 {
     const char *advice = sync_advice(c);
-    return advice ? advice : CHART;
+    if (advice)
+        return advice;
+    const bool met_overload = case_has(c,
+        "SELECT 1 FROM event e WHERE" OF_NODE " AND kind = 'mn-expired' AND EXISTS (SELECT 1"
+        " FROM node_service s JOIN overload o USING (run_id, node_id) WHERE run_id = ?1"
+        " AND s.mn_id = e.mn_id AND t_ns BETWEEN s.began_ns AND ifnull(s.ended_ns, 9e18)"
+        " AND t_ns BETWEEN o.began_ns AND o.ended_ns)");
+    return met_overload && case_sets(c, "home-agents.signalling-priority", "off")
+        ? "A registration expired at an overloaded agent. With `signalling-priority = on` in "
+          "[home-agents], signalling does not wait behind data." : CHART;
 }
 
 /* The run records duplicate bindings only as a sum, so the text says nothing about one node. */

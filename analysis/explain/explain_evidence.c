@@ -14,10 +14,10 @@ typedef struct threat {
     double from_s, to_s;
 } threat;
 
-typedef struct agent_absence {
+typedef struct agent_period {
     int64_t agent;
     analysis_period period;
-} agent_absence;
+} agent_period;
 
 /* ---- evidence of a run ------------------------------------------------------------------- */
 
@@ -128,9 +128,36 @@ static void read_failure_periods(analysis_evidence *e)
         "SELECT node_id, began_ns / 1e9, ifnull(ended_ns / 1e9, 9e999) FROM failure"
         " WHERE run_id = ?1");
     while (analysis_row(e->r, s)) {
-        const agent_absence absence = {sqlite3_column_int64(s, 0),
+        const agent_period absence = {sqlite3_column_int64(s, 0),
                                        {sqlite3_column_double(s, 1), sqlite3_column_double(s, 2)}};
         g_array_append_val(e->failures, absence);
+    }
+}
+
+/* A sample stands for the time since the previous one, and until its last packet has left. */
+static void read_long_queues(analysis_evidence *e, const analysis_runs *run)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(e->r, e->run_id,
+        "SELECT node_id, name, t_ns / 1e9, queue_packets, queue_bytes FROM ha_sample"
+        " JOIN node USING (run_id, node_id) WHERE run_id = ?1 ORDER BY node_id, t_ns");
+    analysis_server server = {0};
+    agent_period now = {.agent = -1};
+    for (bool was_long = false; analysis_row(e->r, s);) {
+        if (sqlite3_column_int64(s, 0) != now.agent) {
+            server = analysis_agent_server(e->r, run, (const char *)sqlite3_column_text(s, 1));
+            now = (agent_period){.agent = sqlite3_column_int64(s, 0)};
+            was_long = false;
+        }
+        now.period = (analysis_period){now.period.to_s, sqlite3_column_double(s, 2)};
+        const double work_s = analysis_server_load(&server, sqlite3_column_double(s, 3),
+                                                   sqlite3_column_double(s, 4), 1);
+        const bool is_long = work_s >= 1;
+        GArray *all = e->long_queues;
+        if (is_long && !was_long)
+            g_array_append_val(all, now);
+        if (is_long)
+            g_array_index(all, agent_period, all->len - 1).period.to_s = now.period.to_s + work_s;
+        was_long = is_long;
     }
 }
 
@@ -168,10 +195,13 @@ analysis_evidence *analysis_evidence_new(analysis_results *r, int64_t run_id)
     e->messages = g_array_new(FALSE, FALSE, sizeof(analysis_lost_message));
     e->cell_changes = g_array_new(FALSE, FALSE, sizeof(double));
     e->expiries = g_array_new(FALSE, FALSE, sizeof(double));
-    e->failures = g_array_new(FALSE, FALSE, sizeof(agent_absence));
+    e->failures = g_array_new(FALSE, FALSE, sizeof(agent_period));
+    e->long_queues = g_array_new(FALSE, FALSE, sizeof(agent_period));
     g_autoptr(GPtrArray) runs = analysis_group_runs(r, &run_id, 1, NULL);
     if (!read_overloads(e) && runs)
         read_loads(e, g_ptr_array_index(runs, 0));
+    if (runs)
+        read_long_queues(e, g_ptr_array_index(runs, 0));
     read_signalling(e);
     read_refused(e);
     read_threats(e);
@@ -193,6 +223,7 @@ void analysis_evidence_free(analysis_evidence *e)
     g_array_unref(e->split_brains);
     g_hash_table_unref(e->outages);
     g_array_unref(e->failures);
+    g_array_unref(e->long_queues);
     g_array_unref(e->messages);
     g_array_unref(e->cell_changes);
     g_array_unref(e->expiries);
@@ -228,13 +259,24 @@ double analysis_signalling_share(const analysis_evidence *e, int64_t agent, int6
     return find(e->signalling, agent, second);
 }
 
-bool analysis_was_out(const analysis_evidence *e, int64_t agent, analysis_period period)
+static bool overlaps_any(const GArray *periods, int64_t agent, analysis_period period)
 {
-    ANALYSIS_EACH_IN(const agent_absence, absence, e->failures)
-        if (absence->agent == agent && absence->period.from_s < period.to_s &&
-            absence->period.to_s > period.from_s)
+    ANALYSIS_EACH_IN(const agent_period, one, periods)
+        if ((one->agent == agent || agent == ANALYSIS_ANY_AGENT) &&
+            one->period.from_s < period.to_s && one->period.to_s > period.from_s)
             return true;
     return false;
+}
+
+bool analysis_was_out(const analysis_evidence *e, int64_t agent, analysis_period period)
+{
+    return overlaps_any(e->failures, agent, period);
+}
+
+/* A packet is dropped in its cell a little after it has left the queue. */
+bool analysis_had_long_queue(const analysis_evidence *e, int64_t agent, double second)
+{
+    return overlaps_any(e->long_queues, agent, (analysis_period){second - 1, second + 1});
 }
 
 /* ---- evidence of a node ------------------------------------------------------------------ */
@@ -365,6 +407,14 @@ bool analysis_is_near_handover(const analysis_evidence *e, double second)
         if (second + 1 > *change_s && second < *change_s + e->handover_s + 1)
             return true;
     return false;
+}
+
+double analysis_expired_since_s(const analysis_node_story *story, double second)
+{
+    ANALYSIS_EACH_IN(const analysis_expiry, expiry, story->expiries)
+        if (expiry->from_s < second + 1 && second < expiry->to_s)
+            return expiry->from_s;
+    return NAN;
 }
 
 bool analysis_has_expired(const analysis_evidence *e, const analysis_node_story *story,

@@ -34,6 +34,7 @@ typedef struct analysis_evidence {
     GArray *split_brains;       /* analysis_period */
     GHashTable *outages;        /* as analysis_read_failure_outages returns them */
     GArray *failures;           /* the periods in which agents were out of service */
+    GArray *long_queues;        /* the periods in which packets waited for a second or more */
     double handover_s;          /* the longest handover latency that the settings allow */
     int64_t mn_id;              /* node of the next three members; -1: none was read yet */
     GArray *messages;           /* analysis_lost_message, by time */
@@ -59,7 +60,10 @@ double analysis_nearest_overload(const analysis_evidence *e, int64_t agent, doub
 /* The share of this second that the agent spent on signalling. */
 double analysis_signalling_share(const analysis_evidence *e, int64_t agent, int64_t second);
 bool analysis_is_attacked(const analysis_evidence *e, bool by_flood, double second);
-/* Was the agent out of service at any time of this period? */
+/* Were packets at the agent waiting for a second or more, around this second? */
+bool analysis_had_long_queue(const analysis_evidence *e, int64_t agent, double second);
+enum { ANALYSIS_ANY_AGENT = -1 };
+/* Was the agent, or ANALYSIS_ANY_AGENT, out of service at any time of this period? */
 bool analysis_was_out(const analysis_evidence *e, int64_t agent, analysis_period period);
 /* Returns the reason for a loss on a full link at this kind of place, such as `access-router`. */
 analysis_reason analysis_reason_of_link(const char *kind);
@@ -76,6 +80,8 @@ bool analysis_was_refused(const analysis_evidence *e, const analysis_node_story 
 bool analysis_was_told(const analysis_evidence *e, int64_t mn_id, const analysis_service *service);
 /* Does this second overlap a handover of the node, or the second after it? */
 bool analysis_is_near_handover(const analysis_evidence *e, double second);
+/* When the registration expired that the node has not renewed by this second; or NAN. */
+double analysis_expired_since_s(const analysis_node_story *story, double second);
 /* Has the node's registration expired within REGISTERING_S, and no service begun since? */
 bool analysis_has_expired(const analysis_evidence *e, const analysis_node_story *story,
                           double second);

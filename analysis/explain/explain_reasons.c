@@ -176,6 +176,41 @@ static bool is_backlogged(const analysis_evidence *e, const analysis_node_story 
     return waits && analysis_met_overload(e, now->agent_id, row->second);
 }
 
+/* The service at the end of this second, or NULL. */
+static const analysis_service *service_in(const analysis_node_story *story, double second)
+{
+    ANALYSIS_EACH(const analysis_service, s, story->services)
+        if (s->from_s < second + 1 && (!s->ended || second + 1 <= s->to_s))
+            return s;
+    return NULL;
+}
+
+/* An agent chooses the cell before a packet waits in its queue. The queue can outlast the overload
+ * by minutes. */
+static bool has_missed_node(const analysis_evidence *e, const analysis_node_story *story,
+                            const analysis_loss_row *row)
+{
+    const analysis_service *now = service_in(story, row->second);
+    return now && strcmp(row->cause, "detached") == 0 &&
+           analysis_had_long_queue(e, now->agent_id, row->second);
+}
+
+/* Does the node drop packets, although failover or a working agent is available to it, because of
+ * an expiry that no failure preceded? A later failure is then not the cause, even if its outage
+ * covers the loss. */
+static bool has_expired_first(const analysis_evidence *e, const analysis_node_story *story,
+                              const analysis_loss_row *row)
+{
+    const analysis_service *now = service_in(story, row->second);
+    const double since_s = analysis_expired_since_s(story, row->second);
+    if (isnan(since_s) || strcmp(row->kind, "mobile-node") != 0)
+        return false;
+    const analysis_period before = {since_s - REGISTERING_S, since_s};
+    const analysis_period during = {row->second, row->second + 1};
+    const bool has_agent = now ? !analysis_was_out(e, now->agent_id, during) : e->has_failover;
+    return has_agent && !analysis_was_out(e, ANALYSIS_ANY_AGENT, before);
+}
+
 static bool lacks_binding(const analysis_loss_row *row)
 {
     return strcmp(row->cause, "no-binding") == 0 || is_unresolved(row->cause);
@@ -284,7 +319,10 @@ static analysis_reason reason_of_state(const analysis_evidence *e, const analysi
         return ANALYSIS_REASON_BACKLOG;
     if (awaits_first_reply(story, row))
         return ANALYSIS_REASON_START;
-    if (analysis_has_expired(e, story, row->second))
+    if (has_missed_node(e, story, row))
+        return ANALYSIS_REASON_LONG_QUEUE;
+    if (analysis_has_expired(e, story, row->second) ||
+        !isnan(analysis_expired_since_s(story, row->second)))
         return ANALYSIS_REASON_EXPIRED;
     if (analysis_is_near_handover(e, row->second))
         return ANALYSIS_REASON_HANDOVER;
@@ -307,7 +345,10 @@ static analysis_reason infer_reason(const analysis_evidence *e, const analysis_n
     analysis_reason reason = reason_of_obstacle(e, story, row);
     if (reason != ANALYSIS_REASON_OTHER)
         return reason;
-    if (is_failure_gap(e, story, &gap, row->second))
+    const bool follows_failure = is_failure_gap(e, story, &gap, row->second);
+    if ((in_outage || follows_failure) && has_expired_first(e, story, row))
+        return ANALYSIS_REASON_EXPIRED;
+    if (follows_failure)
         return ANALYSIS_REASON_FAILURE;
     const analysis_reason setback = gap.before || starts
         ? analysis_setback_reason(story, row->second) : ANALYSIS_REASON_OTHER;

@@ -14,6 +14,7 @@ analysis_node_story *analysis_node_story_new(const char *node, int64_t id)
     story->services = g_ptr_array_new_with_free_func(g_free);
     story->pauses = g_array_new(FALSE, FALSE, sizeof(analysis_pause));
     story->contests = g_array_new(FALSE, FALSE, sizeof(analysis_contest));
+    story->expiries = g_array_new(FALSE, FALSE, sizeof(analysis_expiry));
     story->setbacks = g_array_new(FALSE, FALSE, sizeof(analysis_setback));
     story->outages = g_array_new(FALSE, FALSE, sizeof(analysis_node_outage));
     return story;
@@ -27,6 +28,7 @@ void analysis_node_story_free(analysis_node_story *story)
     g_ptr_array_free(story->services, TRUE);
     g_array_unref(story->pauses);
     g_array_unref(story->contests);
+    g_array_unref(story->expiries);
     g_array_unref(story->setbacks);
     g_array_unref(story->outages);
     g_clear_pointer(&story->downloads, g_ptr_array_unref);
@@ -66,6 +68,17 @@ static void read_contests(analysis_results *r, int64_t run_id, analysis_node_sto
     }
 }
 
+static void read_expiries(analysis_results *r, int64_t run_id, analysis_node_story *story)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, story->id, NULL,
+        "SELECT began_ns / 1e9, ended_ns / 1e9 FROM " ANALYSIS_EXPIRIES("mn_id = ?2")
+        " ORDER BY 1");
+    while (analysis_row(r, s)) {
+        analysis_expiry expiry = {sqlite3_column_double(s, 0), sqlite3_column_double(s, 1)};
+        g_array_append_val(story->expiries, expiry);
+    }
+}
+
 void analysis_read_services(analysis_results *r, int64_t run_id, int64_t id,
                             analysis_node_story *story)
 {
@@ -93,6 +106,7 @@ void analysis_read_services(analysis_results *r, int64_t run_id, int64_t id,
         story->registered_s = sqlite3_column_double(life, 1);
     }
     read_contests(r, run_id, story);
+    read_expiries(r, run_id, story);
     analysis_read_pauses(r, run_id, story);
     analysis_read_setbacks(r, run_id, story);
 }

@@ -22,6 +22,14 @@ static const char *failure_between(analysis_results *r, int64_t run_id, int64_t 
     return analysis_row(r, s) ? analysis_column(s, 0) : NULL;
 }
 
+/* The events of a node name the agent that owns an address, even while another one is master. */
+static bool has_virtual_addresses(analysis_results *r, int64_t run_id)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
+        "SELECT 1 FROM event WHERE run_id = ?1 AND mn_id IS NULL AND kind = 'group-taken' LIMIT 1");
+    return analysis_row(r, s);
+}
+
 static bool has_led_to_service(const analysis_node_story *story, const analysis_setback *attempt)
 {
     ANALYSIS_EACH(const analysis_service, service, story->services)
@@ -44,7 +52,8 @@ static void end_attempt(analysis_results *r, int64_t run_id, analysis_setback *a
     const double since_s = attempt->sender ? attempt->from_s : attempt->to_s;
     const double until_s = attempt->timed_out ? attempt->to_s
                                               : fmin(attempt->to_s, attempt->from_s + ORDER_S);
-    if (!attempt->status)
+    attempt->is_virtual = has_virtual_addresses(r, run_id);
+    if (!attempt->status && !attempt->is_virtual)
         attempt->failure = failure_between(r, run_id, attempt->agent_id, since_s, until_s);
     const bool is_down = attempt->failure && strcmp(attempt->failure, "agent-left") != 0;
     const bool has_failed = attempt->status || attempt->timed_out;

@@ -53,7 +53,8 @@ static void add_other_failures(analysis_results *r, int64_t run_id,
                                                     -1));
     }
     if (periods > 0)
-        g_string_append(out, periods > MOST_NAMED ? " and later. " : ". ");
+        g_string_append_printf(out, "%s (--at in that time shows the effects). ",
+                               periods > MOST_NAMED ? " and later" : "");
 }
 
 /* Append the agent's losses as all of `explain` counts them, and relate them to the number in the

@@ -63,10 +63,9 @@ class Page {
             ...(run.agents.some(agent => agent.queue_limit || agent.queue_limit_bytes)
                 ? [['thin', 'var(--lost)', 'queue; at the line, the buffer is full']] : []),
             ['dot', '', run.bypassed ? 'a node' : 'a node: the larger, the more traffic']);
-        const fluid = ['', '', 'Fluid mode concentrates the losses of a second on few nodes: at an overloaded agent, unmarked ' +
-            'nodes may lose packets too.'];
-        const cells = this.legend(['dot', 'var(--lost)', 'a packet of it is dropped in this second'], ['dot hollow', '', 'it has no agent'],
-            ...(run.run.fluid[0] ? [fluid] : []));
+        const cells = this.legend(run.run.fluid[0] ? ['', '', 'losses are not marked in fluid mode']
+            : ['dot', 'var(--lost)', 'a packet of it is dropped in this second'],
+            ['dot hollow', '', 'it has no agent' + (run.expiries.node.length ? ', or its registration has expired' : '')]);
         panel.element = element('section', {className: 'run'}, element('h2', {}, run.label), panel.now, agents, panel.agents,
             cells, panel.cells, panel.details);
         this.get('runs').append(panel.element);
@@ -218,18 +217,20 @@ class Page {
 
     drawPanel(panel, colours) {
         const {run} = panel, t = Math.min(this.t, run.end - 1);
-        const view = {colours, chosen: this.chosen, glides: this.playing,
+        const view = {colours, chosen: this.chosen, glides: this.playing, expired: run.expiredAt(t),
                       losing: run.losing(t - (this.playing ? 200 * this.speed : 0), t)};
         panel.agentsDrawn = {run, ...drawAgents(this.data, run, panel.agents, t, view)};
         panel.cellsDrawn = {run, ...drawCells(this.data, run, panel.cells, t, view)};
-        const {groups, without} = panel.agentsDrawn, bound = run.countBound(groups, t), home = run.countAtHome(t);
-        const atFailed = groups.reduce((sum, nodes) => sum + nodes.length, 0) - bound;
-        const inOutage = `${run.countInOutage(t)} in a measured outage` + (run.only_probes ? ' (of those with probe traffic)' : '');
+        const {groups, without} = panel.agentsDrawn, home = run.countAtHome(t);
+        const {bound, atFailed, expired} = run.countByState(groups, t);
+        const out = run.countInOutage(t);
+        const inOutage = `${out} in a measured outage` + (run.only_probes ? ' (of those with probe traffic)' : '');
         const lost = run.lostSoFar[countUpTo(run.losses.t, t) - 1] ?? 0;
         const unknown = run.countUnknown(t), doubt = unknown ? ` (${unknown} to an unknown one)` : '';
         panel.now.textContent = [plural(bound, 'node') + ' bound to a working agent' + doubt,
-            ...(atFailed ? [`${atFailed} to a failed agent`] : []), `${without} without an agent`,
-            ...(home ? [`${home} at home`] : []), ...(run.failures.began.length ? [inOutage] : []),
+            ...(atFailed ? [`${atFailed} to a failed agent`] : []),
+            ...(expired ? [`${expired} with an expired registration`] : []), `${without} without an agent`,
+            ...(home ? [`${home} at home`] : []), ...(out ? [inOutage] : []),
             plural(countUpTo(run.moves, t), 'reassignment') + ' so far', plural(lost, 'packet') + ' lost' + (run.warm_up ? ' (warm-up included)' : '')].join(', ');
         if (panel.details.open)
             this.drawNumbers(panel, t);
@@ -239,7 +240,7 @@ class Page {
         panel.numbers.replaceChildren(...panel.run.agents.map((agent, k) => {
             const i = Math.max(0, panel.run.sampleAt(agent, t));
             const load = panel.run.absenceAt(agent, t) ? panel.run.stateText(agent, t) : panel.run.loadText(agent, t);
-            const queue = panel.run.queueAt(agent, t)?.packets ?? 'unknown';
+            const queue = panel.run.queueAt(agent, t)?.packets ?? '-';
             const values = [agent.name, load, queue, panel.agentsDrawn.groups[k].length, agent.dropped[i]];
             return element('tr', {}, ...values.map(value => element('td', {}, String(value ?? ''))));
         }));

@@ -37,6 +37,8 @@ static const struct {
                  " ORDER BY mn_id, began_ns"},
     {"unknown", "SELECT mn_id AS node, began_ns / 1000000 AS began, ended_ns / 1000000 AS ended"
                 " FROM unknown_service WHERE run_id = ?1 ORDER BY began_ns"},
+    {"expiries", "SELECT node, began_ns / 1000000 AS began, ended_ns / 1000000 AS ended FROM "
+                 ANALYSIS_EXPIRIES("mn_id IS NOT NULL") " ORDER BY began_ns"},
     {"paths", "SELECT mn_id AS node, node_id AS cell, began_ns / 1000000 AS began,"
               " ended_ns / 1000000 AS ended, CAST(round(from_x_m) AS INT) AS x0,"
               " CAST(round(from_y_m) AS INT) AS y0, CAST(round(to_x_m) AS INT) AS x1,"

@@ -141,11 +141,10 @@ class Run {
         return i < 0 ? 0 : agent.load[i] / this.fullLoad(agent);
     }
 
-    /* Did the run measure overload at t, at this agent or, without `agent`, at any? One sample above the capacity is
-     * no overload. */
-    isOverloaded(t, agent) {
+    /* Did the run measure overload at t, at any agent? One sample above the capacity is no overload. */
+    isOverloaded(t) {
         const o = this.overloads;
-        return o.began.some((began, i) => began <= t && t < o.ended[i] && (!agent || o.agent[i] === agent.id));
+        return o.began.some((began, i) => began <= t && t < o.ended[i]);
     }
 
     /* "62 %". An agent without a capacity limit has no utilisation, so its load is a rate. */
@@ -241,9 +240,22 @@ class Run {
         return t < (agent.joins ?? 0) ? 'not joined' : null;
     }
 
-    /* Nodes bound to a working agent. An agent that hangs or is isolated keeps its nodes, but forwards nothing. */
-    countBound(groups, t) {
-        return groups.reduce((sum, nodes, i) => sum + (this.absenceAt(this.agents[i], t) === 'failed' ? 0 : nodes.length), 0);
+    /* Nodes whose registration has expired. They drop their packets, even if an agent still has a binding. */
+    expiredAt(t) {
+        const e = this.expiries;
+        return new Set(e.node.filter((_, i) => e.began[i] <= t && t < e.ended[i]).map(id => this.nodeOf.get(id)));
+    }
+
+    /* Divides the nodes that agents have by their state. An agent that hangs or is isolated keeps its nodes, but forwards
+     * nothing. */
+    countByState(groups, t) {
+        const expired = this.expiredAt(t), counts = {bound: 0, atFailed: 0, expired: 0};
+        groups.forEach((nodes, i) => {
+            const failed = this.absenceAt(this.agents[i], t) === 'failed';
+            for (const node of nodes)
+                counts[failed ? 'atFailed' : expired.has(node) ? 'expired' : 'bound']++;
+        });
+        return counts;
     }
 
     /* Nodes whose packets can go to several agents. They are drawn at one of them. */
@@ -291,9 +303,12 @@ class Run {
         return [p.x0[k] + part * (p.x1[k] - p.x0[k]), p.y0[k] + part * (p.y1[k] - p.y0[k]), cell];
     }
 
-    /* Nodes that lose packets between two times. */
+    /* Nodes that lose packets between two times. Fluid mode records the losses of a whole batch in one second, so it
+     * does not tell which nodes these are. */
     losing(from, to) {
         const nodes = new Set();
+        if (this.run.fluid[0])
+            return nodes;
         for (let i = countUpTo(this.losses.t, from - 1000); i < this.losses.t.length && this.losses.t[i] <= to; i++)
             nodes.add(this.nodeOf.get(this.losses.node[i]));
         return nodes;

@@ -28,9 +28,11 @@ function readColours(data) {
     return colours;
 }
 
-/* A bar shows the load by its length. Its colour, one of the figure `loads`, tells only whether the run measured overload. */
+/* The colours of the figure `loads`. A bar shows one sample and overload is measured over 10 s, so all bars have one
+ * colour, and overload is a band behind them. */
 function loadColour(data, isOverloaded) {
-    return data.levels.find(level => (isOverloaded ? 1.2 : .6) <= (level.up_to ?? Infinity)).colour;
+    const {colour} = data.levels.find(level => (isOverloaded ? 1.2 : .6) <= (level.up_to ?? Infinity));
+    return isOverloaded ? colour + '80' : colour;
 }
 
 /* The colours are made for white paper. */
@@ -53,9 +55,12 @@ function drawLane(data, run, c, top, width, colours) {
     const times = run.agents.length ? run.agents[0].t : [];
     const most = data.laneTop, x = t => t / data.end * width, floor = top + LANE - 9;
     for (let i = 0, before = 0; i < times.length; before = times[i++]) {
-        const height = run.highest[i] / most * BAR;
-        c.fillStyle = loadColour(data, run.isOverloaded((before + times[i]) / 2));
-        c.fillRect(x(before), floor - height, Math.max(x(times[i]) - x(before), .6), height);
+        const height = run.highest[i] / most * BAR, wide = Math.max(x(times[i]) - x(before), .6);
+        c.fillStyle = loadColour(data, true);
+        if (run.isOverloaded((before + times[i]) / 2))
+            c.fillRect(x(before), floor - BAR - 3, wide, BAR + 3);   /* the highest bar does not hide it */
+        c.fillStyle = loadColour(data, false);
+        c.fillRect(x(before), floor - height, wide, height);
     }
     c.fillStyle = '#80808050';
     c.fillRect(0, floor - BAR, x(run.warm_up), BAR);
@@ -198,11 +203,12 @@ function drawAgent(data, run, i, served, l, t, c, view) {
     c.fillText(run.placed(agent.id, agent.name), left + 8, top + 9, wide - 14 - nodesWide);
     c.fillText(nodes, left + wide - nodesWide, top + 9, nodesWide);
     c.fillText(run.stateText(agent, t), left + 8, top + 25, wide - 8);
-    c.fillText('queue: ' + (queue ? plural(queue.packets, 'packet') : 'unknown'), left + 8, top + 55, wide - 8);
+    if (queue)
+        c.fillText('queue: ' + plural(queue.packets, 'packet'), left + 8, top + 55, wide - 8);
     if (agent.max_bindings)
         drawBindings(run, agent, left + 8, top + 55 + LINE, wide - 8, t, c, colours);
     const full = (wide - 8) / 1.5;              /* the bar ends at 150 % */
-    c.fillStyle = loadColour(data, run.isOverloaded(t, agent));
+    c.fillStyle = loadColour(data, false);
     c.fillRect(left + 8, top + 34, Math.min(share, 1.5) * full, 7);
     c.fillStyle = colours.mark;
     if (agent.capacity)
@@ -223,7 +229,7 @@ function drawNode(run, node, agent, x, y, wide, high, c, view) {
         : chosen.class && run.nodes.class[node] !== chosen.class;
     c.globalAlpha = other ? .15 : 1;
     c.fillStyle = view.losing.has(node) ? colours.lost : none ? colours.dim : agentColour(colours, agent);
-    if (none) {
+    if (none || view.expired.has(node)) {
         c.strokeStyle = c.fillStyle;
         c.lineWidth = 1.2;
         c.strokeRect(x + .6, y + .6, wide - 1.2, high - 1.2);

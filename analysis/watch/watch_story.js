@@ -138,7 +138,7 @@ function nodeStory(data, run, name) {
     const lost = lossesOf(run, node), all = lost.reduce((sum, l) => sum + l.packets, 0);
     return [element('h3', {}, 'Its agents'), list(stays.length ? stays : ['none']),
             ...listUnder('Orders, and rejections at max-bindings', ordersAndRejections(data, run, run.nodes.id[node])),
-            ...listUnder('Its measured outages', outages(data, run, node)),
+            ...listUnder('Its outages attributed to a failure or drain', outages(data, run, node)),
             element('h3', {}, 'Lost packets: ' + all.toLocaleString('en')),
             list(lost.slice(0, 6).map(l => [
                 `${l.packets.toLocaleString('en')} at ${l.place}: ${run.causes[l.cause]}, first at `, atTime(data, l.t)])),

@@ -21,7 +21,7 @@ POLICIES = ["static-dhaad", "fair", "hybrid", "hybrid\nprofile = literal", "assi
 OWN_REASON = "('queue-full', 'link-full', 'link-loss', 'scripted-loss', 'too-big')"
 # Reasons that a recorded outage may have. The last two say what prolonged it.
 OF_OUTAGE = ["failure", "sent-to-failed-agent", "discovery-at-failed-agent", "refused",
-             "binding-not-synchronised"]
+             "binding-not-synchronised", "registration-expired"]
 Json = dict[str, Any]
 checked: collections.Counter[str] = collections.Counter()
 
@@ -128,7 +128,13 @@ def check_evidence(run: Run, mn: int, loss: Json) -> None:
             " (select node_id from failure where t_ns between began_ns and ended_ns - 1)",
         "sent-to-failed-agent": "select 1 from failure where ?1 and began_ns < ?2 + 64e9",
         "refused": event + "'refused'",
-        "registration-expired": event + "'mn-expired' and t_ns >= ?2 - 40e9",
+        "registration-expired":
+            event + "'mn-expired' and (t_ns >= ?2 - 40e9 or not exists"
+            " (select 1 from event b where b.mn_id = ?1 and b.kind = 'renewed'"
+            " and b.t_ns between event.t_ns and ?2))",
+        "long-queue":
+            "select 1 from ha_sample where ?1 and t_ns - ?2 between -4e9 and 2e9"
+            " and queue_packets > 0",
         "left": event + "'mn-left'",
         "binding-not-synchronised":
             "select 1 from event where ?1 and t_ns < ?2 + 1e9 and kind = 'group-taken'",
