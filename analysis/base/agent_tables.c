@@ -255,6 +255,14 @@ static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
 
 /* ---- tables ------------------------------------------------------------------------------- */
 
+static const char *ranked_heading(const agent_view *v, bool windows, const char *subject)
+{
+    const agent_line *first = v->lines->pdata[0];
+    return analysis_print("Agents%s ranked in each %s: %s",
+                          v->pools == 1 ? analysis_print(" (%s)", first->pool) : "",
+                          windows ? analysis_print("%.4g s", v->window_s) : "run", subject);
+}
+
 static const char *agent_heading(const agent_view *v, analysis_ranked q, bool bindings)
 {
     static const char *const subjects[] = {"offered load", "mobile nodes", "peak queue, packets",
@@ -266,10 +274,7 @@ static const char *agent_heading(const agent_view *v, analysis_ranked q, bool bi
     bool windows = q == ANALYSIS_RANKED_LOAD || q == ANALYSIS_RANKED_NODES;
     if (v->by_name)
         return analysis_print("Each agent: %s%s", subject, windows ? ", mean over time" : "");
-    const agent_line *first = v->lines->pdata[0];
-    return analysis_print("Agents%s ranked in each %s: %s",
-                          v->pools == 1 ? analysis_print(" (%s)", first->pool) : "",
-                          windows ? analysis_print("%.4g s", v->window_s) : "run", subject);
+    return ranked_heading(v, windows, analysis_print("%s%s", windows ? "mean " : "", subject));
 }
 
 static void add_chosen_rows(GArray *rows, const agent_view *v, analysis_ranked q, guint most)
@@ -344,6 +349,9 @@ static void add_load_table(GPtrArray *tables, const agent_view *v, guint most_ag
 
 /* ---- the short form ----------------------------------------------------------------------- */
 
+/* The row "highest" is no maximum over time. */
+static const char short_subject[] = "mean load over time";
+
 static bool has_one_unit(const agent_view *v)
 {
     ANALYSIS_EACH(const agent_line, line, v->lines)
@@ -380,7 +388,7 @@ static const char *heading_with_absences(const agent_view *v)
     agent_view unnamed = *v;
     unnamed.pools = 0;      /* the line has no room for the name of the pool */
     return analysis_print("%s; some absent %s%s of the time",
-                          agent_heading(&unnamed, ANALYSIS_RANKED_LOAD, false),
+                          ranked_heading(&unnamed, true, short_subject),
                           most - least > 0.005 ? "≤" : "", analysis_time_share_text(most));
 }
 
@@ -388,7 +396,7 @@ static void add_short_table(GPtrArray *tables, const agent_view *v, guint most_a
 {
     const bool has_periods = has_absences(v);
     GArray *rows = add_empty_table(tables, has_periods
-        ? heading_with_absences(v) : agent_heading(v, ANALYSIS_RANKED_LOAD, false));
+        ? heading_with_absences(v) : ranked_heading(v, true, short_subject));
     if (!has_periods && v->pools == 1 && v->lines->len <= most_agents)
         add_chosen_rows(rows, v, ANALYSIS_RANKED_LOAD, most_agents);
     else if (!has_periods)

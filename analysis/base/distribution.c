@@ -323,6 +323,7 @@ static double next_change_s(const GPtrArray *agents, double t_s, double end_s)
  * would round a short failure up to 10 s or 20 s. */
 static void add_service(collector *c, const GPtrArray *agents, double from_s, double end_s)
 {
+    bool was_complete = false;
     while (from_s < end_s) {
         const double to_s = next_change_s(agents, from_s, end_s);
         g_autofree guint *serving = g_new0(guint, c->d->pools->len + 1);
@@ -338,6 +339,8 @@ static void add_service(collector *c, const GPtrArray *agents, double from_s, do
             c->several_absent |= c->d->absent && strcmp(c->d->absent, a->name) != 0;
             c->d->absent = g_intern_string(a->name);
         }
+        c->d->has_left |= !complete && (was_complete || to_s >= end_s);
+        was_complete |= complete;
         c->d->incomplete += complete ? 0 : to_s - from_s;
         c->seconds += to_s - from_s;
         from_s = to_s;

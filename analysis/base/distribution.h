@@ -59,6 +59,7 @@ typedef struct analysis_distribution {
     double overloaded;          /* mean of the metric overloaded_share; NAN if a run lacks it */
     double incomplete;          /* share of the time in which some agent was out of service */
     const char *absent;         /* name of the agent that was out of service, if only one was */
+    bool has_left;              /* false if all absences precede the time in which all serve */
     double unserved;            /* share of the packets that found no agent, and so add no load */
     /* The rest are means over windows, NAN if there are none. Unless `limited`, loads are in bit/s,
      * and all agents have the same weight. */

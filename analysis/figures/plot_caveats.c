@@ -16,24 +16,6 @@
 #include "analysis/figures/plot_draw.h"
 
 
-bool analysis_plot_tell_bound(analysis_plot *p, const analysis_runs *runs, const char *metric,
-                              const char *label)
-{
-    const analysis_metric_row *row = analysis_metric_row_find(metric);
-    if (!analysis_runs_give_lower_bound(p->results, runs, row))
-        return false;
-    g_autofree char *claim = g_strdup_printf(
-        ": %s is a lower bound, since some cases had not finished",
-        (row->of_all ? row->of_all : row)->words);
-    g_autofree char *whole = g_strconcat(label, claim, NULL);
-    const char *said = strstr(p->warnings->str, claim);
-    if (said && !strstr(p->warnings->str, whole))       /* one sentence lists all labels */
-        g_string_insert(p->warnings, said - p->warnings->str, analysis_print("; %s", label));
-    else
-        analysis_plot_warn(p, "%s", whole);
-    return true;
-}
-
 void analysis_plot_tell_fewer(analysis_plot *p, size_t values, size_t most, const char *label)
 {
     if (values == 0)
@@ -42,7 +24,7 @@ void analysis_plot_tell_fewer(analysis_plot *p, size_t values, size_t most, cons
         analysis_plot_warn(p, "%s: only %zu replication%s", label, values, values == 1 ? "" : "s");
 }
 
-void analysis_plot_tell_load(analysis_plot *p)
+void analysis_plot_tell_load_method(analysis_plot *p)
 {
     if (analysis_has_much_signalling(p->results, p->ids))
         analysis_plot_warn(p, "Load does not include signalling");
@@ -53,7 +35,12 @@ void analysis_plot_tell_load(analysis_plot *p)
                      p->ids))
         analysis_plot_warn(p, "Load excludes the traffic that bypassed the agents, by route "
                               "optimisation or at home");
-    note = analysis_unbound_load_note(p->results, p->ids);
+}
+
+void analysis_plot_tell_load(analysis_plot *p)
+{
+    analysis_plot_tell_load_method(p);
+    const char *note = analysis_unbound_load_note(p->results, p->ids);
     if (note)
         analysis_plot_warn(p, "%s", note);
 }

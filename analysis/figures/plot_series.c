@@ -17,6 +17,9 @@
 /* Dash types tell at most this many points of a sweep apart. */
 enum { MOST_DASHES = 5 };
 
+/* A figure may exceed ANALYSIS_MOST_SERIES up to this number, if it then omits nothing. */
+enum { MOST_IF_COMPLETE = 15 };
+
 /* ---- colours ------------------------------------------------------------------------------ */
 
 /* These policies have the same colour in all files. */
@@ -136,6 +139,8 @@ void analysis_plot_select(analysis_plot *p, GArray *all)
         if (series_of_policy(all, policy) > 1)
             g_ptr_array_add(swept, policy);
     guint room = (ANALYSIS_MOST_SERIES - policies->len + swept->len) / MAX(swept->len, 1);
+    if (all->len <= MOST_IF_COMPLETE)
+        room = all->len;
     guint distinct = p->subject->policies->len == 1 ? ANALYSIS_MOST_LINES : MOST_DASHES;
     g_autoptr(GPtrArray) points = select_points(p, all, swept, CLAMP(room, 2, distinct));
     guint kept = 0;

@@ -319,9 +319,9 @@ Test(analysis_conclusions, an_agent_that_has_not_joined_is_not_idle)
                 "UPDATE ha_sample SET tunnelled_bytes = max(0, tunnelled_bytes - 60 * 95000)"
                 " WHERE node_id = 2");
     g_autoptr(analysis_drawing) d = figure("load-distribution"), queue = figure("queue");
-    PLOTS(d, 0, 3, MEAN, 76);
-    PLOTS(d, 0, 6, MEAN, 76);
-    PLOTS(d, 0, 7, IN_SERVICE, 0);
+    PLOTS(d, 0, 7, MEAN, 76);
+    PLOTS(d, 0, 2, MEAN, 76);
+    PLOTS(d, 0, 3, IN_SERVICE, 0);
     SAYS(queue->script, "'ha2'.*\nset label 'not joined'");
     g_autoptr(analysis_drawing) loads = figure("loads");
     SAYS(loads->data, "out of service\n.*\n0 60 2$");
