@@ -248,8 +248,8 @@ static void tell_replications(analysis_plot *p, const GArray *chosen)
         analysis_plot_note(p, "Replication %s is shown, %s; --runs selects another", list->str,
                            analysis_typical_words(first));
     else
-        analysis_plot_note(p, "Each point shows its most typical replication: %s; "
-                              "--runs selects others", list->str);
+        analysis_plot_note(p, "Each point shows one replication: %s; --runs selects others",
+                           list->str);
 }
 
 /* Make a label tell the loss of the run that is drawn, because a picture of one run rarely shows
