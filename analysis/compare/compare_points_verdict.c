@@ -34,15 +34,19 @@ static char *points_with(const GPtrArray *points, guint policy, analysis_standin
     return g_string_free(out, FALSE);
 }
 
-/* Returns a sentence that gives the reason for the first biased difference, or "". */
-static const char *first_bias(const GPtrArray *points, guint policy)
+/* Returns the reason for the first difference in the list `biased`, as text to follow that list. */
+static const char *first_bias(const GPtrArray *points, guint policy, const char *biased)
 {
     ANALYSIS_EACH(const analysis_point, point, points)
-        ANALYSIS_EACH(const analysis_compared, m, point->c->metrics)
-            if (analysis_standing_of(point->c, m, policy) == ANALYSIS_FLATTERED)
-                return analysis_print("The reason for %s at %s is that %s", m->words,
-                                      analysis_point_name(point),
-                                      analysis_flattered(point->c, m, policy));
+        ANALYSIS_EACH(const analysis_compared, m, point->c->metrics) {
+            if (analysis_standing_of(point->c, m, policy) != ANALYSIS_FLATTERED)
+                continue;
+            const char *at = analysis_point_name(point);
+            const char *reason = analysis_flattered(point->c, m, policy);
+            return strcmp(biased, analysis_print("%s at %s", m->words, at)) == 0
+                ? analysis_print(", since %s", reason)
+                : analysis_print(". At %s, %s is not counted because %s", at, m->words, reason);
+        }
     return "";
 }
 
@@ -135,7 +139,8 @@ void analysis_points_verdict(const GPtrArray *points, guint policy, GString *out
     if (*worse)
         g_string_append_printf(out, "Worse: %s.\n", worse);
     if (*biased)
-        g_string_append_printf(out, "Not counted: %s. %s.\n", biased, first_bias(points, policy));
+        g_string_append_printf(out, "Not counted: %s%s.\n", biased,
+                               first_bias(points, policy, biased));
     bool any = *better || *worse || *biased;
     if (*open)
         g_string_append_printf(out, "Too few replications (%s) to decide %s. The largest "

@@ -82,19 +82,26 @@ static GString *changes(const verdict *v, analysis_standing as)
     return s;
 }
 
+/* The words of a maximum, such as "up to 3 reassignments", hold only for the worst run. */
+static char *cost_text(const analysis_compared *m, guint policy)
+{
+    const analysis_cell *cell = &m->cells[policy];
+    g_autofree char *figure = analysis_compare_value(
+        m, analysis_is_run_maximum(m->row) ? cell->highest : cell->sample.mean);
+    const char *at = strstr(m->row->counted, "%s");
+    g_autofree char *rest = strcmp(figure, "1") == 0 ? analysis_compare_singular(at + 2)
+                                                     : g_strdup(at + 2);
+    const bool drops_limit = cell->lower_bound && strcmp(rest, " at most") == 0;
+    return g_strdup_printf("%.*s%s%s%s", (int)(at - m->row->counted), m->row->counted,
+                           cell->lower_bound ? "at least " : "", figure, drops_limit ? "" : rest);
+}
+
 static GString *costs(const verdict *v)
 {
     g_autoptr(GPtrArray) parts = g_ptr_array_new_with_free_func(g_free);
-    ANALYSIS_EACH(const analysis_compared, m, v->c->metrics) {
-        if (!is_cost(v, m))
-            continue;
-        g_autofree char *figure = analysis_compare_value(m, m->cells[v->policy].sample.mean);
-        const char *at = strstr(m->row->counted, "%s");
-        g_autofree char *rest = strcmp(figure, "1") == 0 ? analysis_compare_singular(at + 2)
-                                                         : g_strdup(at + 2);
-        g_ptr_array_add(parts, g_strdup_printf("%.*s%s%s", (int)(at - m->row->counted),
-                                               m->row->counted, figure, rest));
-    }
+    ANALYSIS_EACH(const analysis_compared, m, v->c->metrics)
+        if (is_cost(v, m))
+            g_ptr_array_add(parts, cost_text(m, v->policy));
     GString *s = g_string_new(parts->len ? "costs " : "");
     g_autofree char *all = join_parts(parts, " and ");
     return g_string_append(s, all);
@@ -289,6 +296,14 @@ static bool has_small_difference(const verdict *v)
     return false;
 }
 
+static bool has_paired_values(const verdict *v)
+{
+    ANALYSIS_EACH(const analysis_compared, m, v->c->metrics)
+        if (m->judged && m->pairs[v->policy].n > 0)
+            return true;
+    return false;
+}
+
 /* Write the improvements, then the drawbacks; the other way round if the policy loses far more
  * packets. */
 static void put_changes(const verdict *v)
@@ -309,9 +324,12 @@ static void put_changes(const verdict *v)
     put_sentence(v, first->len + second->len ? "It" : who, cost);
     if (is_open || first->len + second->len > 0)
         return;
-    analysis_format_wrap(v->out, analysis_print(
-        "%s metric is significantly better or worse%s.", cost->len == 0 ? "No" : "No other",
-        has_small_difference(v) ? " by enough to matter" : ""));
+    if (has_paired_values(v))
+        analysis_format_wrap(v->out, analysis_print(
+            "%s metric is significantly better or worse%s.", cost->len == 0 ? "No" : "No other",
+            has_small_difference(v) ? " by enough to matter" : ""));
+    else
+        analysis_format_wrap(v->out, "Not compared: no replication has a value under both.");
 }
 
 /* Write one list for each reason. */
