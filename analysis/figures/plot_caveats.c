@@ -91,8 +91,13 @@ void analysis_plot_tell_outage_mix(analysis_plot *p, const analysis_runs *runs,
                                    const analysis_runs *other)
 {
     const char *reason = analysis_outage_mix_reason(p->results, runs->ids, other->ids);
-    if (reason)
-        analysis_plot_warn(p, "These outages do not show how fast nodes recover, since %s", reason);
+    if (!reason)
+        return;
+    const char *pair = strcmp(runs->policy, other->policy) == 0
+        ? analysis_print("points of %s", runs->policy)
+        : analysis_print("%s and %s", runs->policy, other->policy);
+    analysis_plot_warn(p, "Between %s, mean outages do not show which recovers faster, since %s",
+                       pair, reason);
 }
 
 /* SQL for VALUES: the id and the max-bindings of each agent, and a row that matches no agent. */
