@@ -28,6 +28,7 @@ typedef struct agent_view {
     bool by_name;
     bool is_period;             /* it covers a part of the time, and omits unfilled ranks */
     GPtrArray *distributions, *lines;
+    bool splits_ranks;          /* if agents are absent, give all ranks for each period instead */
     guint pools;                /* number of different pools */
     double window_s;
 } agent_view;
@@ -274,7 +275,7 @@ static const char *agent_heading(const agent_view *v, analysis_ranked q, bool bi
     bool windows = q == ANALYSIS_RANKED_LOAD || q == ANALYSIS_RANKED_NODES;
     if (v->by_name)
         return analysis_print("Each agent: %s%s", subject, windows ? ", mean over time" : "");
-    return ranked_heading(v, windows, analysis_print("%s%s", windows ? "mean " : "", subject));
+    return ranked_heading(v, windows, analysis_print("%s%s", subject, windows ? " (mean)" : ""));
 }
 
 static void add_chosen_rows(GArray *rows, const agent_view *v, analysis_ranked q, guint most)
@@ -331,7 +332,7 @@ static GArray *add_agent_table(GPtrArray *tables, const agent_view *v, analysis_
 {
     GArray *rows = add_empty_table(tables, agent_heading(v, q, bindings));
     const bool by_window = q == ANALYSIS_RANKED_LOAD || q == ANALYSIS_RANKED_NODES;
-    if (by_window && !v->by_name && has_absences(v)) {
+    if (v->splits_ranks && by_window && !v->by_name && has_absences(v)) {
         add_period_rows(rows, v, q, most, ANALYSIS_ALL_SERVE);
         add_period_rows(rows, v, q, most, ANALYSIS_SOME_ABSENT);
     } else {
@@ -339,18 +340,6 @@ static GArray *add_agent_table(GPtrArray *tables, const agent_view *v, analysis_
     }
     return rows;
 }
-
-static void add_load_table(GPtrArray *tables, const agent_view *v, guint most_agents)
-{
-    if (v->lines->len > 0 && v->window_s > 0)
-        add_summary_rows(v, add_agent_table(tables, v, ANALYSIS_RANKED_LOAD, false, most_agents),
-                         false);
-}
-
-/* ---- the short form ----------------------------------------------------------------------- */
-
-/* The row "highest" is no maximum over time. */
-static const char short_subject[] = "mean load over time";
 
 static bool has_one_unit(const agent_view *v)
 {
@@ -378,6 +367,31 @@ static void add_extreme_rows(GArray *rows, const agent_view *v, const char *suff
     }
 }
 
+static void add_extremes_by_period(GArray *rows, const agent_view *v)
+{
+    for (int k = ANALYSIS_ALL_SERVE; k <= ANALYSIS_SOME_ABSENT; k++) {
+        const analysis_service_period period = (analysis_service_period)k;
+        agent_view part = view_during(v->results, v->columns, v->n, false, period);
+        add_extreme_rows(rows, &part, analysis_print(", %s", period_words(period)));
+        view_clear(&part);
+    }
+}
+
+static void add_load_table(GPtrArray *tables, const agent_view *v, guint most_agents)
+{
+    if (v->lines->len == 0 || !(v->window_s > 0))
+        return;
+    GArray *rows = add_agent_table(tables, v, ANALYSIS_RANKED_LOAD, false, most_agents);
+    if (!v->splits_ranks && has_absences(v) && has_one_unit(v))
+        add_extremes_by_period(rows, v);
+    add_summary_rows(v, rows, false);
+}
+
+/* ---- the short form ----------------------------------------------------------------------- */
+
+/* The heading says "mean", since a reader might take the row "highest" for a maximum over time. */
+static const char short_subject[] = "mean load over time";
+
 static const char *heading_with_absences(const agent_view *v)
 {
     double least = 1, most = 0;
@@ -397,16 +411,12 @@ static void add_short_table(GPtrArray *tables, const agent_view *v, guint most_a
     const bool has_periods = has_absences(v);
     GArray *rows = add_empty_table(tables, has_periods
         ? heading_with_absences(v) : ranked_heading(v, true, short_subject));
-    if (!has_periods && v->pools == 1 && v->lines->len <= most_agents)
+    if (has_periods)
+        add_extremes_by_period(rows, v);
+    else if (v->pools == 1 && v->lines->len <= most_agents)
         add_chosen_rows(rows, v, ANALYSIS_RANKED_LOAD, most_agents);
-    else if (!has_periods)
+    else
         add_extreme_rows(rows, v, "");
-    for (int k = ANALYSIS_ALL_SERVE; has_periods && k <= ANALYSIS_SOME_ABSENT; k++) {
-        const analysis_service_period period = (analysis_service_period)k;
-        agent_view part = view_during(v->results, v->columns, v->n, false, period);
-        add_extreme_rows(rows, &part, analysis_print(", %s", period_words(period)));
-        view_clear(&part);
-    }
     add_summary_rows(v, rows, true);
 }
 
@@ -424,7 +434,7 @@ GPtrArray *analysis_load_table(analysis_results *r, analysis_runs *const *column
 }
 
 GPtrArray *analysis_agent_tables(analysis_results *r, analysis_runs *const *columns, guint n,
-                                 guint most_agents)
+                                 guint most_agents, bool splits_ranks)
 {
     GPtrArray *tables = g_ptr_array_new_with_free_func(agent_table_free);
     bool single = true, bindings = false, is_sample = false, has_counts = true;
@@ -435,6 +445,7 @@ GPtrArray *analysis_agent_tables(analysis_results *r, analysis_runs *const *colu
         has_counts = has_counts && !analysis_withholds_node_counts(r, columns[i]->ids);
     }
     agent_view v = view_of(r, columns, n, false);
+    v.splits_ranks = splits_ranks;
     add_load_table(tables, &v, most_agents);
     if (single) {
         view_clear(&v);

@@ -21,9 +21,11 @@ typedef struct analysis_agent_table {
 } analysis_agent_table;
 
 /* The analysis_agent_tables of n groups of runs, freed with the array. A table with more than
- * most_agents agents keeps those with the highest values, and says so. */
+ * most_agents agents keeps those with the highest values, and says so.
+ * splits_ranks: average the ranks separately over the time with and without absent agents. Scripts
+ * that read the output of `run` expect one row for each rank, so it only gets additional rows. */
 GPtrArray *analysis_agent_tables(analysis_results *results, analysis_runs *const *columns, guint n,
-                                 guint most_agents);
+                                 guint most_agents, bool splits_ranks);
 /* The short form: one table, with every rank of a few equal agents that are always in service, and
  * otherwise the highest and the lowest load of all agents. If only some have a capacity, it is the
  * table of ranked loads of analysis_agent_tables. */

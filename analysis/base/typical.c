@@ -34,8 +34,9 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
  *
  * A `variant` is a policy with its settings. The distance of a replication is the sum of its
  * squared deviations from the means, in units of the variance. It is rounded, so that ties do not
- * depend on the order of additions. Before the distance counts the `weight` of the pairs of
- * variants whose order in loss the replication reverses: the sum of their mean differences.
+ * depend on the order of additions. Replications are sorted first by `weight`, and then by the
+ * distance. The weight is the sum of the mean differences in loss of those pairs of variants whose
+ * order the replication reverses.
  *
  * The last column tells whether the replication alone has a variant's lowest or highest value. */
 #define REPLICATIONS \

@@ -331,7 +331,8 @@ static void put_agent_row(table *t, const analysis_table_row *line, bool bars)
 /* Only the first table, the load distribution, has bars. */
 static void put_agents(table *t)
 {
-    g_autoptr(GPtrArray) tables = analysis_agent_tables(t->results, t->columns, t->n, MAX_AGENTS);
+    g_autoptr(GPtrArray) tables = analysis_agent_tables(t->results, t->columns, t->n, MAX_AGENTS,
+                                                        false);
     ANALYSIS_EACH(const analysis_agent_table, agents, tables) {
         put_heading(t, agents->heading);
         ANALYSIS_EACH_IN(const analysis_table_row, line, agents->rows)

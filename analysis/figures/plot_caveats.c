@@ -65,7 +65,7 @@ void analysis_plot_tell_metric(analysis_plot *p, const char *metric)
         analysis_plot_tell_probes(p);
     if (strcmp(metric, "peak_queue_packets") == 0 &&
         analysis_runs_with_full_queue(p->results, p->ids) > 0)
-        analysis_plot_warn(p, "Some queues overflowed: their peak is only the buffer size");
+        analysis_plot_warn(p, "Some queues were full: their peak is only the buffer size");
     if (strcmp(metric, "signalling_bytes_per_mn_hour") == 0 && analysis_any(p->results,
             "SELECT 1 FROM signalling s WHERE run_id IN (%s) AND message = 'icmp-error' AND NOT"
             " EXISTS (SELECT 1 FROM metric m WHERE m.run_id = s.run_id"
