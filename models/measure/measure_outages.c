@@ -329,7 +329,11 @@ static void lose_indirectly(model_measure *m, uint32_t node, unsigned direction,
                             const sim_packet *packet)
 {
     outage *o = &m->failures->nodes[node].direction[direction];
-    const bool is_still_unserved = o->failure && !o->served && lacks_agent(m, node);
+    /* An agent that has taken over a binding may tunnel to an outdated care-of address, so the
+     * outage also goes on if the gap since the last loss is one that ordinary traffic has. */
+    const bool follows_closely = sim_now(m->setup.net->engine) - o->last_ns <= HANDOVER_NS;
+    const bool is_still_unserved = o->failure && !o->served &&
+                                   (follows_closely || lacks_agent(m, node));
     const uint32_t failure = is_still_unserved ? o->failure : failure_of_signalling(m, node);
     if (failure) {
         lose_to(m, node, direction, failure, false);
