@@ -29,6 +29,7 @@ typedef struct rank_sums {
     GArray *loads;                          /* double, one for each sliding window */
     double seconds;                         /* in which enough agents served to fill the rank */
     double window_seconds;                  /* the same, counted in windows of the period */
+    bool overloaded;                        /* see analysis_rank */
 } rank_sums;
 
 typedef struct collector {
@@ -289,6 +290,17 @@ static void measure_agents(collector *c, const GPtrArray *agents, guint first, g
         measure_agent(&c->agents[i], agents->pdata[i], first, last);
 }
 
+/* The first time after t_s at which an agent enters or leaves service; at most end_s. */
+static double next_change_s(const GPtrArray *agents, double t_s, double end_s)
+{
+    ANALYSIS_EACH(const analysis_agent_samples, a, agents)
+        ANALYSIS_EACH_IN(const analysis_absence, away, a->absences) {
+            const double change_s = away->from_s > t_s ? away->from_s : away->to_s;
+            end_s = change_s > t_s ? fmin(end_s, change_s) : end_s;
+        }
+    return end_s;
+}
+
 /* Returns false if the run has no window to add. */
 static bool add_windows(collector *c, const GPtrArray *agents, double warm_up_s)
 {
@@ -302,26 +314,44 @@ static bool add_windows(collector *c, const GPtrArray *agents, double warm_up_s)
         return false;
     const analysis_window *w = &g_array_index(windows, analysis_window, 0);
     for (guint slid = 0; w->last + slid < clock->samples->len; slid++) {
+        const double to_s = sample_at(clock, w->last + slid)->t_s;
+        if (slid % (w->last - w->first) != 0 &&
+            next_change_s(agents, sample_at(clock, w->first + slid)->t_s, to_s) < to_s)
+            continue;
         measure_agents(c, agents, w->first + slid, w->last + slid);
         add_spread(c);
     }
     return true;
 }
 
-/* The first time after t_s at which an agent enters or leaves service; at most end_s. */
-static double next_change_s(const GPtrArray *agents, double t_s, double end_s)
+/* Mark the ranks for which the run measured overload between two changes of service. */
+static void mark_overloads(collector *c, analysis_results *r, int64_t run_id,
+                           const GPtrArray *agents, double from_s, double to_s)
 {
-    ANALYSIS_EACH(const analysis_agent_samples, a, agents)
-        ANALYSIS_EACH_IN(const analysis_absence, away, a->absences) {
-            const double change_s = away->from_s > t_s ? away->from_s : away->to_s;
-            end_s = change_s > t_s ? fmin(end_s, change_s) : end_s;
+    if (!analysis_has_table(r, "overload"))
+        return;
+    g_autofree guint *at_once = g_new0(guint, c->d->pools->len + 1);
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
+        "WITH o AS (SELECT * FROM overload WHERE run_id = ?1 AND ended_ns > max(began_ns, %.0f)"
+        " AND began_ns < %.0f) SELECT node_id, began_ns, 1 FROM o"
+        " UNION ALL SELECT node_id, ended_ns, 0 FROM o ORDER BY 2, 3", 1e9 * from_s, 1e9 * to_s);
+    while (analysis_row(r, s))
+        for (guint i = 0; i < c->n; i++) {
+            const analysis_agent_samples *a = agents->pdata[i];
+            const guint pool = c->agents[i].pool;
+            if (a->id != sqlite3_column_int64(s, 0) || !analysis_agent_serves(a, from_s, to_s))
+                continue;
+            if (!sqlite3_column_int(s, 2))
+                at_once[pool]--;
+            else if (c->first_rank[pool] + at_once[pool]++ < c->first_rank[pool + 1])
+                c->ranks[c->first_rank[pool] + at_once[pool] - 1].overloaded = true;
         }
-    return end_s;
 }
 
 /* Add the time in service of each rank. It follows from the absences themselves: counting windows
  * would round a short failure up to 10 s or 20 s. */
-static void add_service(collector *c, const GPtrArray *agents, double from_s, double end_s)
+static void add_service(collector *c, analysis_results *r, int64_t run_id, const GPtrArray *agents,
+                        double from_s, double end_s)
 {
     bool was_complete = false;
     while (from_s < end_s) {
@@ -339,6 +369,8 @@ static void add_service(collector *c, const GPtrArray *agents, double from_s, do
             c->several_absent |= c->d->absent && strcmp(c->d->absent, a->name) != 0;
             c->d->absent = g_intern_string(a->name);
         }
+        if (c->period != (complete ? ANALYSIS_SOME_ABSENT : ANALYSIS_ALL_SERVE))
+            mark_overloads(c, r, run_id, agents, from_s, to_s);
         c->d->has_left |= !complete && (was_complete || to_s >= end_s);
         was_complete |= complete;
         c->d->incomplete += complete ? 0 : to_s - from_s;
@@ -379,7 +411,7 @@ static void collect_run(collector *c, analysis_results *r, int64_t run_id, const
     double warm_up_s = analysis_warm_up_s(r, run_id);
     double end_s = analysis_number(r, "SELECT simulated_ns / 1e9 FROM run WHERE run_id = %"
                                       G_GINT64_FORMAT, run_id);
-    add_service(c, agents, warm_up_s, end_s);
+    add_service(c, r, run_id, agents, warm_up_s, end_s);
     bool sampled = add_windows(c, agents, warm_up_s);
     read_whole_run(c, r, run_id, agents);
     if (!sampled && end_s > warm_up_s) {
@@ -436,7 +468,8 @@ static analysis_rank finish_rank(const collector *c, rank_sums *sums)
     g_array_sort(sums->loads, lowest_first);
     analysis_rank rank = {.low = percentile_of(sums->loads, 5),
                           .high = percentile_of(sums->loads, 95),
-                          .in_service = seconds > 0 ? filled_s / seconds : 0};
+                          .in_service = seconds > 0 ? filled_s / seconds : 0,
+                          .overloaded = sums->overloaded};
     if (rank.in_service > 1 - 1e-9)     /* the two sums differ by rounding */
         rank.in_service = 1;
     for (int q = 0; q < ANALYSIS_N_RANKED; q++)

@@ -252,11 +252,12 @@ double analysis_time_lane_tic(double most)
     return most;
 }
 
+enum { LEAST_SAMPLES = 8 };     /* fewer are no pattern */
+
 /* The queue length above 0 that the samples after from_s show most often. *share: the fraction
  * of these samples that show it, or 0 if they are too few to be a pattern. */
 static int64_t commonest_queue(const analysis_agent_samples *agent, double from_s, double *share)
 {
-    enum { LEAST_SAMPLES = 8 };
     g_autoptr(GHashTable) counts = g_hash_table_new(g_int64_hash, g_int64_equal);
     int64_t commonest = 0;
     int most = 0, all = 0;
@@ -293,6 +294,37 @@ static void remove_aliases(analysis_plot *p, const agents *a, int64_t run_id,
     analysis_plot_warn(p, "Samples that only coincide with periodic packets are drawn as 0");
 }
 
+/* An agent's timers start when it enters service, so its periodic packets may meet every sample
+ * from then on. The least queue of such a period is subtracted if it is at most a packet for each
+ * agent, and if the agent was idle too often for a queue in every sample to be chance. */
+static void remove_floor(analysis_plot *p, const agents *a, const analysis_agent_samples *agent,
+                         double from_s)
+{
+    static const double MOST_BUSY = 0.8, CHANCE = 1e-3;
+    double packets = 0, bytes = 0, to_s = from_s;
+    int64_t least = INT64_MAX;
+    int n = 0;
+    ANALYSIS_EACH_IN(const analysis_load_sample, sample, agent->samples) {
+        if (sample->t_s <= from_s || !analysis_agent_serves(agent, from_s, sample->t_s + 1e-6))
+            continue;
+        packets += (double)sample->packets;
+        bytes += (double)sample->bytes;
+        least = MIN(least, sample->queue_packets);
+        to_s = sample->t_s;
+        n++;
+    }
+    if (n < LEAST_SAMPLES || least == 0 || least > a->names->len)
+        return;
+    const double busy = analysis_server_load(&agent->server, packets, bytes, to_s - from_s);
+    if (!(busy < MOST_BUSY && pow(busy, n) < CHANCE))
+        return;
+    ANALYSIS_EACH_IN(analysis_load_sample, sample, agent->samples)
+        if (sample->t_s > from_s && sample->t_s <= to_s)
+            sample->queue_packets -= least;
+    analysis_plot_warn(p, "Periodic packets that meet every sample of %s are subtracted",
+                       agent->name);
+}
+
 static void put_lanes_legend(analysis_plot *p)
 {
     g_autofree char *runs = analysis_plot_run_ids(p);
@@ -313,8 +345,11 @@ static void put_lanes_legend(analysis_plot *p)
 void analysis_time_begin_lanes(analysis_plot *p, const agents *a)
 {
     for (guint g = 0; g < p->shown; g++)
-        ANALYSIS_EACH(const analysis_agent_samples, agent, a->panels[g].sampled)
+        ANALYSIS_EACH(const analysis_agent_samples, agent, a->panels[g].sampled) {
             remove_aliases(p, a, a->panels[g].run_id, agent);
+            ANALYSIS_EACH_IN(const analysis_absence, away, agent->absences)
+                remove_floor(p, a, agent, away->to_s);
+        }
     put_lanes_legend(p);
     analysis_plot_add(p, "unset key; set xtics scale 0.4; set ytics (TIC) font SMALL");
     analysis_plot_add(p, "set style textbox opaque noborder margins 0.5,0.1");

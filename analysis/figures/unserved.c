@@ -10,7 +10,7 @@
 #include "analysis/figures/node_service.h"
 
 /* The time axis is divided into STEPS intervals of about one pixel. */
-enum { STEPS = 800, LANE_HEIGHT = 30, HEADING_ROOM = 8, LANE_ROOM = 6 };
+enum { STEPS = 800, LANE_HEIGHT = 30, HEADING_ROOM = 8, LANE_ROOM = 11 };
 enum { COVER_TAG = 900 };       /* of a gnuplot object and a label */
 
 #define COLOUR "'#7a0177'"
@@ -24,7 +24,8 @@ typedef struct unserved_lane {
 } unserved_lane;
 
 typedef struct unserved_run {
-    unserved_lane nodes, loss;  /* a number of nodes; the percentage of packets that were lost */
+    unserved_lane nodes, loss;  /* a number of nodes; the packets lost in a second */
+    double mean_packets;        /* delivered or lost in a recorded second */
     bool failed, rejected;      /* which reasons occur in `nodes` */
     double loss_from_s;         /* the loss is recorded from here on; NAN: not at all */
 } unserved_run;
@@ -32,7 +33,8 @@ typedef struct unserved_run {
 /* The lanes of all runs have the same axes and the same content, so that they are comparable. */
 struct analysis_unserved {
     double from_s, to_s;
-    double most_nodes, most_loss;
+    double most_nodes, loss_top;
+    bool has_loss;              /* see LEAST_LOSS_PERCENT */
     bool counts_failed;         /* see needs_failed_count */
     unserved_run runs[];        /* by group */
 };
@@ -52,11 +54,15 @@ struct analysis_unserved {
 
 /* SQL: the periods without a working agent as node, start, end and whether the agent has failed,
  * sorted by node and start. The second argument is true to include the times at a failed agent, and
- * the third to include rejections. */
+ * the third to include outages, which outlast a failure: a restarted agent has no bindings. An
+ * unfinished outage lasts until its node leaves. The fourth is true to include rejections. */
 #define PERIODS \
     STAYS " SELECT mn_id, max(from_ns, began_ns) / 1e9, min(to_ns, coalesce(ended_ns, 9e18))" \
     "  / 1e9, 1 FROM failure f JOIN stay s ON agent = f.node_id WHERE f.run_id = ?1" \
     "  AND f.kind <> 'leave' AND s.kind NOT IN ('refused', 'mn-left') AND %d" \
+    " UNION ALL SELECT mn_id, began_ns / 1e9, iif(censored, coalesce(left_ns, 9e18), ended_ns)" \
+    "  / 1e9, 1 FROM outage LEFT JOIN (SELECT mn_id, max(from_ns) AS left_ns FROM stay" \
+    "  WHERE kind = 'mn-left' GROUP BY 1) USING (mn_id) WHERE run_id = ?1 AND %d" \
     " UNION ALL SELECT mn_id, from_ns / 1e9, to_ns / 1e9, 0 FROM stay WHERE kind = 'refused'" \
     "  AND %d ORDER BY 1, 2"
 
@@ -108,7 +114,7 @@ static GArray *read_count_changes(analysis_results *r, int64_t run_id, const ana
     int64_t node = -1;
     double counted_s = 0;
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, PERIODS, has_abandoned(r, run_id),
-                                               u->counts_failed,
+                                               u->counts_failed, u->counts_failed,
                                                !analysis_lacks_session_ends(r, run_id));
     while (analysis_row(r, s)) {
         const double began_s = sqlite3_column_double(s, 1), ended_s = sqlite3_column_double(s, 2);
@@ -149,8 +155,9 @@ static void count_unserved(const analysis_unserved *u, const GArray *changes, un
     }
 }
 
-/* A run records the packets of each second from its first failure on. */
-static void read_loss_lane(analysis_results *r, int64_t run_id, const analysis_unserved *u,
+/* A run records the packets of each second from its first failure on. The lane has their number,
+ * because a share would make a second with three packets look like a blackout. */
+static void read_loss_lane(analysis_results *r, int64_t run_id, analysis_unserved *u,
                            unserved_run *run)
 {
     run->loss_from_s = NAN;
@@ -158,16 +165,20 @@ static void read_loss_lane(analysis_results *r, int64_t run_id, const analysis_u
         return;
     const double steps_per_s = STEPS / (u->to_s - u->from_s);
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
-        "SELECT t_ns / 1e9, 100. * lost_packets / max(lost_packets + delivered_packets, 1)"
+        "SELECT t_ns / 1e9, 100. * lost_packets / max(lost_packets + delivered_packets, 1),"
+        " lost_packets, avg(lost_packets + delivered_packets) OVER ()"
         " FROM failure_second WHERE run_id = ?1 ORDER BY t_ns");
     while (analysis_row(r, s)) {
         const double end_s = sqlite3_column_double(s, 0), percent = sqlite3_column_double(s, 1);
         const double first = floor((end_s - 1 - u->from_s) * steps_per_s);
         const double end = ceil((end_s - u->from_s) * steps_per_s);
+        const double lost = sqlite3_column_double(s, 2);
+        run->mean_packets = sqlite3_column_double(s, 3);
         run->loss_from_s = fmin(run->loss_from_s, end_s - 1);
         for (int step = (int)fmin(fmax(first, 0), STEPS); step < fmin(end, STEPS); step++) {
-            run->loss.values[step] = fmax(run->loss.values[step], percent);
-            run->loss.most = fmax(run->loss.most, percent);
+            run->loss.values[step] = fmax(run->loss.values[step], lost);
+            run->loss.most = fmax(run->loss.most, lost);
+            u->has_loss = u->has_loss || percent >= LEAST_LOSS_PERCENT;
         }
     }
 }
@@ -188,7 +199,7 @@ analysis_unserved *analysis_unserved_read(analysis_plot *p, double from_s, doubl
         count_unserved(u, changes, &run->nodes);
         read_loss_lane(p->results, run_id, u, run);
         u->most_nodes = fmax(u->most_nodes, run->nodes.most);
-        u->most_loss = fmax(u->most_loss, run->loss.most);
+        u->loss_top = fmax(u->loss_top, fmax(run->loss.most, run->mean_packets));
     }
     return u;
 }
@@ -200,7 +211,7 @@ void analysis_unserved_free(analysis_unserved *u)
 
 static bool has_loss_lane(const analysis_unserved *u, guint g)
 {
-    return u->most_loss >= LEAST_LOSS_PERCENT && !isnan(u->runs[g].loss_from_s);
+    return u->has_loss && !isnan(u->runs[g].loss_from_s);
 }
 
 bool analysis_unserved_any(const analysis_unserved *u, guint g)
@@ -217,7 +228,10 @@ static void begin_unserved_lane(analysis_plot *p, const analysis_unserved *u, co
     analysis_plot_heading(p, heading, ANALYSIS_SMALL_FONT);
     analysis_plot_panel(p, above.left, above.right, p->top + LANE_ROOM, LANE_HEIGHT);
     analysis_plot_time_axis(p, u->from_s, u->to_s, is_lowest);
-    analysis_plot_add(p, "set yrange [0:%.0f]; set ytics (0, %.0f)", top, top);
+    const char *label = top < 1e4 ? analysis_print("%.0f", top)
+                      : top < 1e6 ? analysis_print("%.0fk", top / 1e3)
+                                  : analysis_print("%.3gM", top / 1e6);
+    analysis_plot_add(p, "set yrange [0:%.0f]; set ytics (0, '%s' %.0f)", top, label, top);
 }
 
 /* Writes the values into the data block that was begun last, and draws them. */
@@ -244,7 +258,8 @@ static void put_nodes_lane(analysis_plot *p, const analysis_unserved *u, guint g
     const unserved_run *run = &u->runs[g];
     const char *id = analysis_print("%" G_GINT64_FORMAT, analysis_plot_run(p, g));
     const char *reason = !run->failed ? "rejected and without an agent"
-                       : run->rejected ? "at a failed agent, or rejected" : "at a failed agent";
+                       : run->rejected ? "at a failed agent, in an outage or rejected"
+                                       : "at a failed agent or in an outage";
     const char *heading = analysis_print("%snodes %s: up to %s",
                                          analysis_scale_of(p->results, id) > 1 ? "sampled " : "",
                                          reason, analysis_format_count(run->nodes.most));
@@ -274,12 +289,15 @@ static void put_loss_lane(analysis_plot *p, const analysis_unserved *u, guint g)
 {
     const bool understates = !u->counts_failed &&
                              has_downloads(p->results, analysis_plot_run(p, g));
-    const char *heading = analysis_print("%% of packets lost in each second%s",
-                                         understates ? " (stalled downloads send few)" : "");
-    begin_unserved_lane(p, u, heading, 100, g + 1 == p->shown);
+    const char *id = analysis_print("%" G_GINT64_FORMAT, analysis_plot_run(p, g));
+    const char *heading = analysis_print("%spackets lost per second (mean traffic: %s%s)",
+                                         analysis_scale_of(p->results, id) > 1 ? "sampled " : "",
+                                         analysis_format_count(ceil(u->runs[g].mean_packets)),
+                                         understates ? "; stalled downloads send few" : "");
+    begin_unserved_lane(p, u, heading, ceil(u->loss_top), g + 1 == p->shown);
     cover_unrecorded(p, u, u->runs[g].loss_from_s);
     fill_unserved_lane(p, u, &u->runs[g].loss,
-                       analysis_plot_block(p, "packets lost", "from-s to-s percent"));
+                       analysis_plot_block(p, "packets lost", "from-s to-s packets"));
     analysis_plot_add(p, "unset object %d; unset label %d", COVER_TAG, COVER_TAG);
 }
 
