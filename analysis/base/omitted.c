@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
+#include "analysis/base/probes.h"
 
 /* The share of queued packets that matters. A short run has 1 % in flight anyway. */
 static const double LEAST_BACKLOG = 0.02;
@@ -209,6 +210,13 @@ bool analysis_runs_give_lower_bound(analysis_results *results, const analysis_ru
     const stored_runs stored = {results, runs};
     return analysis_is_lower_bound(results, runs->ids, row,
                                    &(analysis_means){stored_mean, &stored});
+}
+
+bool analysis_runs_understate(analysis_results *results, const analysis_runs *runs,
+                              const analysis_metric_row *row)
+{
+    return analysis_runs_give_lower_bound(results, runs, row) ||
+           analysis_outage_is_coarse(results, runs->ids, row->name);
 }
 
 const char *analysis_omits_more(const analysis_metric_row *row, const analysis_means *better,

@@ -24,6 +24,9 @@ bool analysis_is_lower_bound(analysis_results *results, const char *run_ids,
 /* The same with the means that the results file has. */
 bool analysis_runs_give_lower_bound(analysis_results *results, const analysis_runs *runs,
                                     const analysis_metric_row *row);
+/* The same, or the metric is an outage duration that sparse traffic resolves only coarsely. */
+bool analysis_runs_understate(analysis_results *results, const analysis_runs *runs,
+                              const analysis_metric_row *row);
 /* The same for the mean of some outages, such as those of one failure. */
 bool analysis_outages_give_lower_bound(analysis_results *results, const analysis_cases *outages);
 

@@ -6,6 +6,9 @@
 
 #include "analysis/base/metrics.h"
 
+/* The mix explains a difference only if less than this share of it remains without the mix. */
+static const double MOST_REMAINING = 0.25;
+
 typedef struct outage_sum {
     double n, seconds;
 } outage_sum;
@@ -45,11 +48,10 @@ static bool failures_decide(analysis_results *results, const char *ids, const ch
         return false;
     const double mean_s = own.seconds / own.n, difference_s = other.seconds / other.n - mean_s;
     const double standardised_s = weights > 0 ? weighted_s / weights : 0;
-    /* The mix of failures must explain more than half of the difference, and more than half of the
-     * smallest difference that matters. */
+    /* The mix must also account for more than half of the smallest difference that matters. */
     const double least_s = ANALYSIS_TRIFLE_PERCENT / 100.0 * mean_s;
     const double of_mix_s = copysign(1, difference_s) * (difference_s - standardised_s);
-    return of_mix_s > fmax(fabs(difference_s), least_s) / 2;
+    return of_mix_s > fmax((1 - MOST_REMAINING) * fabs(difference_s), least_s / 2);
 }
 
 /* Outages per run: their number, and their total length. */
@@ -65,8 +67,8 @@ static outage_sum outages_per_run(analysis_results *results, const char *ids)
     return (outage_sum){sqlite3_column_double(s, 0) / runs, sqlite3_column_double(s, 1) / runs};
 }
 
-/* Does `more` have far more outages and a lower mean outage, while its total outage time is lower
- * by less than half as much, in relative terms? */
+/* Does `more` have far more outages and a lower mean outage, while its total outage time is hardly
+ * lower? */
 static bool is_diluted(outage_sum more, outage_sum fewer)
 {
     static const double FAR_MORE = 1.5;
@@ -74,7 +76,7 @@ static bool is_diluted(outage_sum more, outage_sum fewer)
         return false;
     const double total_gain = 1 - more.seconds / fewer.seconds;
     const double mean_gain = 1 - (more.seconds / more.n) / (fewer.seconds / fewer.n);
-    return mean_gain > ANALYSIS_TRIFLE_PERCENT / 100.0 && total_gain < mean_gain / 2;
+    return mean_gain > ANALYSIS_TRIFLE_PERCENT / 100.0 && total_gain < MOST_REMAINING * mean_gain;
 }
 
 /* Tables show the mean of the runs' means, which may rank two sets of runs the other way round than

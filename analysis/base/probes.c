@@ -63,21 +63,36 @@ static bool has_outages_of_pausing_nodes(analysis_results *r, const char *ids)
         "  AND p.key GLOB 'traffic*.probe' AND p.value = 'on')", ids, ids);
 }
 
+/* SQL: the resolution is coarse if it exceeds a fifth of the outage, and 20 ms. */
+#define IS_COARSE(GAP, OUTAGE) GAP " > max(coalesce(" OUTAGE ", 0), 0.1) / 5"
+
+bool analysis_outage_is_coarse(analysis_results *r, const char *ids, const char *metric)
+{
+    static const char *const durations[] = {"failure_outage_mean", "failure_outage_median",
+                                            "failure_outage_p99", NULL};
+    return metric && g_strv_contains(durations, metric) && analysis_any(r,
+        "SELECT 1 FROM (SELECT avg(value) FILTER (WHERE name = 'failure_outage_gap') AS gap_s,"
+        "  avg(value) FILTER (WHERE name = '%s' AND value > 0) AS outage_s FROM metric"
+        "  WHERE run_id IN (%s) AND run_id NOT IN (SELECT run_id FROM (" UNRESOLVED_RUNS ")))"
+        " WHERE outage_s > 0 AND " IS_COARSE("gap_s", "outage_s"), metric, ids, ids);
+}
+
 static const char *sparse_traffic_note(analysis_results *r, const char *ids)
 {
     if (has_outages_of_pausing_nodes(r, ids))
         return "Outages are detected only through packet loss, so those of nodes that pause "
                "between calls or bursts may be far longer than shown. To measure them, add a "
                "[traffic NAME] section with model = cbr and probe = on";
-    /* The resolution is coarse if it exceeds a fifth of the mean outage, and 20 ms. */
+    /* The points of a sweep differ in their traffic, so each has a resolution of its own. */
     const double gap_s = analysis_number(r,
         "SELECT max(gap_s) FROM (SELECT"
         "  avg(value) FILTER (WHERE name = 'failure_outage_gap') AS gap_s,"
         "  avg(value) FILTER (WHERE name = 'failure_outage_mean' AND value > 0) AS mean_s"
         "  FROM metric JOIN run USING (run_id) WHERE run_id IN (%s)"
         "  AND run_id NOT IN (SELECT run_id FROM (" UNRESOLVED_RUNS "))"
-        "  AND name IN ('failure_outage_gap', 'failure_outage_mean') GROUP BY policy)"
-        " WHERE gap_s > max(coalesce(mean_s, 0), 0.1) / 5", ids, ids);
+        "  AND name IN ('failure_outage_gap', 'failure_outage_mean') GROUP BY policy,"
+        "  (SELECT group_concat(p.value) FROM sweep_point p WHERE p.run_id = run.run_id))"
+        " WHERE " IS_COARSE("gap_s", "mean_s"), ids, ids);
     return gap_s > 0 ? analysis_print("Outages are detected only through packet loss, so they may "
                                       "be about %s longer than shown. For a finer resolution, let "
                                       "the nodes send more packets per second",

@@ -143,7 +143,7 @@ void analysis_points_verdict(const GPtrArray *points, guint policy, GString *out
                                first_bias(points, policy, biased));
     bool any = *better || *worse || *biased;
     if (*open)
-        g_string_append_printf(out, "Too few replications (%s) to decide %s. The largest "
+        g_string_append_printf(out, "The replications (%s) do not decide %s. The largest "
                                "undecided: %s.\n",
                                analysis_points_pairs(points),
                                any ? "other differences" : "any difference", open);

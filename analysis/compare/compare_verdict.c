@@ -171,7 +171,10 @@ char *analysis_compare_undecided_text(const analysis_comparison *c, const analys
     g_autofree char *change = analysis_compare_change(m, policy);
     size_t pairs = analysis_pairs_to_decide_among(m, policy, c->level, open_tests);
     const bool censored = m->cells[0].lower_bound || m->cells[policy].lower_bound;
-    const char *small = censored ? "only lower bounds are known" : "these means barely differ";
+    const double trifle = analysis_metric_trifle(m->row, m->pairs[policy].a.mean);
+    const char *small = censored ? "only lower bounds are known"
+        : analysis_print("a difference of up to %s is negligible",
+                         analysis_value_text(m->row->unit, trifle));
     const char *needed = analysis_trifling(m, policy) ? small
         : m->pairs[policy].n < ANALYSIS_PILOT_PAIRS ? ""
         : pairs ? analysis_print("needs about %zu%creplications", pairs, ANALYSIS_JOINT)
@@ -316,9 +319,11 @@ static void put_changes(const verdict *v)
     /* A cost alone must not read as the result while the benefits are undecided. */
     const bool is_open = first->len + second->len == 0 && lacks_power(v);
     if (is_open)
-        analysis_format_wrap(v->out, analysis_print("Too few replications (%u) to decide whether "
-                                                    "%s is better or worse.", v->c->pairs->len,
-                                                    who));
+        analysis_format_wrap(v->out, analysis_print(
+            v->c->pairs->len < analysis_fewest_runs(v->c->level)
+                ? "Too few replications (%u) to decide whether %s is better or worse."
+                : "These %u replications do not show whether %s is better or worse.",
+            v->c->pairs->len, who));
     put_sentence(v, who, first);
     put_sentence(v, first->len ? "But it" : who, second);
     put_sentence(v, first->len + second->len ? "It" : who, cost);

@@ -34,6 +34,19 @@ static bool is_takeover(analysis_results *r, int64_t run_id, const analysis_serv
     return analysis_row(r, s);
 }
 
+/* A haha agent that takes a binding over sends the node a switch message that names itself. The
+ * node registers there only when such a message reaches it, or when it gives up its old agent. */
+static bool is_inherited(analysis_results *r, int64_t run_id, int64_t id,
+                         const analysis_service *service)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, id, NULL,
+        "SELECT 1 FROM event WHERE run_id = ?1 AND mn_id = ?2 AND +from_node_id = to_node_id"
+        " AND kind IN ('switch-answered', 'switch-unanswered') AND +to_node_id = %" G_GINT64_FORMAT
+        " AND t_ns / 1e9 BETWEEN %.9f AND %.9f LIMIT 1", service->agent_id, service->from_s - 1e-6,
+        (service->event ? service->event_s : service->to_s) + 1e-6);
+    return analysis_row(r, s);
+}
+
 /* Returns the kind of event that made a node leave an agent, or NULL if there is none. A failure of
  * the agent that lasted until the service ended takes precedence over an expired binding, a
  * registration timeout or a rejection. */
@@ -134,6 +147,7 @@ void analysis_read_changes(analysis_results *r, int64_t run_id, int64_t id,
         if (!before || service->decider)
             continue;
         service->trouble = read_trouble(r, run_id, id, before, service->from_s);
+        service->is_inherited = is_inherited(r, run_id, id, service);
         service->is_takeover = is_takeover(r, run_id, service);
     }
     guint n = story->services->len;

@@ -5,6 +5,9 @@
 
 #include <math.h>
 
+#include "analysis/base/agent_limit.h"
+#include "analysis/base/format.h"
+
 /* In a planned handback, both agents are master until an advertisement crosses the link. */
 static const double HANDBACK_S = 0.1;
 /* If a binding is first missed more than this time after a takeover, it may have expired rather
@@ -92,4 +95,27 @@ bool analysis_is_in_failure_outage(GHashTable *outages, int64_t mn_id, double se
             return true;
     }
     return false;
+}
+
+const char *analysis_takeover_limit_words(analysis_results *r, int64_t run_id, const char *failed,
+                                          double from_s, double to_s)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, 0, failed,
+        "SELECT a.node_id, a.name, max(mn_count), gone.name FROM run JOIN failure f USING (run_id)"
+        " JOIN node gone USING (run_id, node_id) JOIN ha_sample q ON q.run_id = ?1"
+        "  AND q.t_ns BETWEEN f.began_ns AND ifnull(f.ended_ns, simulated_ns)"
+        " JOIN node a ON a.run_id = ?1 AND a.node_id = q.node_id AND a.node_id <> f.node_id"
+        " WHERE run.run_id = ?1 AND policy GLOB '*haha*' AND f.kind <> 'leave'"
+        " AND gone.name = ifnull(?3, gone.name) AND q.t_ns / 1e9 BETWEEN %.9f AND %.9f"
+        " GROUP BY f.failure, a.node_id ORDER BY f.failure, a.node_id", from_s, fmin(to_s, 9e9));
+    while (analysis_row(r, s)) {
+        const double most = analysis_agent_limit(r, run_id, sqlite3_column_int64(s, 0),
+                                                 "max-bindings", "max-bindings");
+        if (most > 0 && sqlite3_column_double(s, 2) >= most)
+            return analysis_print("%s reached its `max-bindings` of %s while %s was out of "
+                                  "service. At that limit an agent takes over no more bindings.",
+                                  analysis_column(s, 1), analysis_format_count(most),
+                                  analysis_column(s, 3));
+    }
+    return NULL;
 }

@@ -156,7 +156,12 @@ def check_services(run: Run, node: Json) -> None:
     mn = run.ids[node["node"]]
     for service in node["agents"]:
         agent, began_ns, why = run.ids[service["agent"]], service["from_s"] * 1e9, service["why"]
-        if "took over" in why:
+        if "took over its binding" in why:
+            run.require_row("the agent that took a binding over told the node",
+                            "select 1 from event where from_node_id = ?1 and to_node_id = ?1"
+                            " and mn_id = ?2 and kind glob 'switch-*' and t_ns > ?3 - 1e6",
+                            agent, mn, began_ns)
+        elif "took over" in why:
             run.require_row("a takeover has its event", "select 1 from event where from_node_id = ?"
                             " and kind = 'group-taken' and ? - t_ns between -1e6 and 2e9",
                             agent, began_ns)
