@@ -243,8 +243,11 @@ static bool put_metric_row(table *t, const analysis_metric_row *m, bool always)
         values[i] = analysis_metric(t->results, t->columns[i], m->name);
         any = any || (values[i].n > 0 && values[i].mean != 0);
     }
+    /* Scripts expect the shorter label, and the heading of the section says what settles. */
+    const char *words = strcmp(m->name, "settling_time") == 0 ? "settling time"
+                                                              : analysis_metric_label(m);
     const char *label = m->of_class ? analysis_print("    %s", m->of_class)
-                                    : analysis_print("  %s", analysis_metric_label(m));
+                                    : analysis_print("  %s", words);
     if (any || (always && (m->scales || !t->is_sample)))
         put_summary_row(t, label, m, best_value_of(t->whole, m), values);
     return any;
