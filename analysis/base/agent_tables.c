@@ -275,7 +275,7 @@ static const char *agent_heading(const agent_view *v, analysis_ranked q, bool bi
     bool windows = q == ANALYSIS_RANKED_LOAD || q == ANALYSIS_RANKED_NODES;
     if (v->by_name)
         return analysis_print("Each agent: %s%s", subject, windows ? ", mean over time" : "");
-    return ranked_heading(v, windows, analysis_print("%s%s", subject, windows ? " (mean)" : ""));
+    return ranked_heading(v, windows, subject);
 }
 
 static void add_chosen_rows(GArray *rows, const agent_view *v, analysis_ranked q, guint most)

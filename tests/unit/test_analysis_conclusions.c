@@ -424,7 +424,7 @@ Test(analysis_conclusions, a_rank_that_was_never_filled_has_no_value)
     put_made_run(&(made_run){"static-dhaad", 1, 20, rising, .loss = 0});
     fail_agent(0, 5);
     g_autofree char *text = tables();
-    SAYS(text, "^  lowest .* 42 %$");
+    SAYS(text, "^  lowest, some absent .* 42 %$");
     SAYS(text, "^  time any is out of service +100.0 %$");
     g_autoptr(analysis_drawing) d = figure("load-distribution");
     g_autofree char *svg = NULL;

@@ -144,7 +144,7 @@ Test(analysis_summary, without_capacities_there_are_no_bars)
     static const int64_t ids[] = {1};
     put_run("static-dhaad", 1, 0.9, SIM_RUN_COMPLETE);
     g_autofree char *bars = summary_of(ids, 1, false);
-    has(bars, "^Agents \\(2 x 10 Mbit/s\\) ranked in each 60 s: load, % of capacity \\(mean\\)$");
+    has(bars, "^Agents \\(2 x 10 Mbit/s\\) ranked in each 60 s: load, % of capacity$");
     sqlite3 *db;
     sqlite3_open("x.db", &db);
     static const char sql[] = "DELETE FROM metric WHERE name = 'capacity_bps'";
