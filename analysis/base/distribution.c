@@ -10,11 +10,6 @@
 #include "analysis/base/losses.h"
 #include "analysis/base/samples.h"
 
-/* SQL: the causes of loss for packets that found no working agent with their node's binding. */
-#define WITHOUT_AGENT                                                                  \
-    "cause IN ('unregistered', 'no-binding', 'no-neighbour', 'resolution-queue-full'," \
-    " 'stale-neighbour', 'agent-down', 'agent-hung', 'agent-isolated')"
-
 /* An agent in a window, or in a whole run. Values that are NAN do not count. */
 typedef struct standing {
     guint pool;
@@ -525,7 +520,7 @@ analysis_distribution *analysis_distribution_during(analysis_results *r, const a
     collector_finish(&c);
     const analysis_sample overloaded = analysis_metric(r, runs, "overloaded_share");
     c.d->overloaded = overloaded.n == runs->run_ids->len ? overloaded.mean : NAN;
-    c.d->unserved = analysis_loss_share(r, runs->ids, WITHOUT_AGENT);
+    c.d->unserved = analysis_loss_share(r, runs->ids, ANALYSIS_WITHOUT_AGENT);
     return c.d;
 }
 

@@ -176,9 +176,8 @@ char *analysis_compare_undecided_text(const analysis_comparison *c, const analys
         : analysis_print("a difference of up to %s is negligible",
                          analysis_value_text(m->row->unit, trifle));
     const char *needed = analysis_trifling(m, policy) ? small
-        : m->pairs[policy].n < ANALYSIS_PILOT_PAIRS ? ""
-        : pairs ? analysis_print("needs about %zu%creplications", pairs, ANALYSIS_JOINT)
-        : analysis_print("needs over %d%creplications", ANALYSIS_MOST_PAIRS, ANALYSIS_JOINT);
+        : m->pairs[policy].n < ANALYSIS_PILOT_PAIRS || pairs == 0 ? ""
+        : analysis_print("needs about %zu%creplications", pairs, ANALYSIS_JOINT);
     const bool is_vetoed = m->p_holm[policy] < 1 - c->level && !analysis_differs(c, m, policy) &&
                            !analysis_trifling(m, policy);
     const char *veto = is_vetoed ? "p is small, but the differences are too skewed" : "";
@@ -190,7 +189,7 @@ char *analysis_compare_undecided_text(const analysis_comparison *c, const analys
 
 const char *analysis_compare_assumption(const char *text)
 {
-    return g_regex_match_simple("needs\\s+(about|over)\\s", text, G_REGEX_RAW, 0)
+    return g_regex_match_simple("needs\\s+about\\s", text, G_REGEX_RAW, 0)
         ? "These numbers assume the observed differences and variances (80 % power)." : NULL;
 }
 

@@ -184,8 +184,9 @@ static void put_peak_heading(analysis_plot *p, guint g)
     const int64_t run_id = analysis_plot_run(p, g);
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
     const double peak = analysis_time_peak(p, id);
+    const char *when = analysis_warm_up_s(p->results, run_id) > 0 ? "after warm-up" : "of the run";
     if (peak > 0)
-        analysis_plot_heading(p, analysis_print("peak queue of the run: %s packet%s%s%s%s",
+        analysis_plot_heading(p, analysis_print("peak queue %s: %s packet%s%s%s%s", when,
                                                 analysis_format_count(peak), peak == 1 ? "" : "s",
                                                 mean_peak_words(p, g, peak),
                                                 priority_words(p, run_id), overflow_words(p, id)),
