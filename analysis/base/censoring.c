@@ -80,6 +80,15 @@ analysis_censoring analysis_censoring_of(analysis_results *r, const analysis_cas
                                 sqlite3_column_double(s, 2), sqlite3_column_double(s, 3)};
 }
 
+double analysis_time_cut_by_end(analysis_results *r, const analysis_cases *cases)
+{
+    if (cases->kind == ANALYSIS_DOWNLOADS && lacks_download_rows(r, cases->run_ids))
+        return 0;
+    g_autofree char *rows = case_rows(cases);
+    return analysis_number(r, "SELECT total(ns * (censored AND cause = 'end')) / max(total(ns), 1)"
+                              " FROM %s", rows);
+}
+
 analysis_survival analysis_survival_of(analysis_results *r, const analysis_cases *cases)
 {
     g_autofree char *rows = case_rows(cases);

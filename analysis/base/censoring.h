@@ -44,3 +44,5 @@ bool analysis_is_estimated(const char *metric);
 /* A sentence that names the durations which are estimated, since some cases were censored in these
  * runs; or NULL. Do not free it. */
 const char *analysis_estimate_note(analysis_results *results, const char *run_ids);
+/* The share of the observed time that belongs to cases which the end of the run has cut short. */
+double analysis_time_cut_by_end(analysis_results *results, const analysis_cases *cases);

@@ -156,6 +156,17 @@ static bool has_growing_queue(analysis_results *results, const char *run_ids)
         LEAST_BACKLOG, run_ids);
 }
 
+/* A few downloads that stall until the end of the run can make up much of the mean. */
+static bool has_stalled_downloads(analysis_results *results, const char *run_ids,
+                                  const analysis_metric_row *row, const analysis_means *means)
+{
+    static const double MUCH = 0.1;
+    const analysis_cases cases = {ANALYSIS_DOWNLOADS, run_ids, row->of_class, 0};
+    return g_strcmp0(row->of_all ? row->of_all->name : row->name, "download_time_mean") == 0 &&
+           count_for(row, means, "downloads_unfinished") > 0 &&
+           analysis_time_cut_by_end(results, &cases) > MUCH;
+}
+
 bool analysis_is_lower_bound(analysis_results *results, const char *run_ids,
                              const analysis_metric_row *row, const analysis_means *means)
 {
@@ -167,6 +178,8 @@ bool analysis_is_lower_bound(analysis_results *results, const char *run_ids,
         if (omitted_share(o, row, means) > limit && censoring_bounds(results, &cases, row, limit))
             return true;
     }
+    if (has_stalled_downloads(results, run_ids, row, means))
+        return true;
     static const char *const extremes[] = {"peak_queue_packets", "peak_queue_bytes", "delay_p99",
                                            "delay_max", NULL};
     return row->name && g_strv_contains(extremes, row->name) && has_growing_queue(results, run_ids);

@@ -91,6 +91,8 @@ bool analysis_lacks_session_ends(analysis_results *r, int64_t run_id)
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
         "SELECT 1 FROM run_param p JOIN metric m USING (run_id) WHERE run_id = ?1"
         " AND key = 'mobile-nodes.session-length' AND quantity(p.value) > 0"
+        " AND (SELECT count(*) FROM node WHERE run_id = ?1 AND kind = 'mobile-node') >"
+        "  (SELECT total(value) FROM run_param WHERE run_id = ?1 AND key GLOB 'nodes *.count')"
         " AND name = 'registered_at_end' AND m.value < (SELECT iif(max(kind = 'mn-left'), 0,"
         " sum(kind = 'registered')) FROM event WHERE run_id = ?1)");
     return !analysis_has_history(r, run_id) && analysis_row(r, s);
