@@ -45,7 +45,8 @@ static const char *rank_words(const analysis_pool *pool, guint rank, bool is_per
 {
     static const char *const endings[] = {"th", "st", "nd", "rd"};
     guint number = rank + 1, last = number / 10 % 10 == 1 || number % 10 > 3 ? 0 : number % 10;
-    /* While the last rank is unfilled, another one is the lowest. */
+    /* While agents are absent, the last ranks have no agent, so "lowest" labels the last rank that
+     * had one throughout the period. */
     const bool is_last = !is_period ? number == pool->size
         : pool->ranks[rank].in_service == 1 &&
           (number == pool->size || pool->ranks[number].in_service == 0);

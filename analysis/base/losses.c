@@ -41,22 +41,25 @@ const analysis_cause *analysis_cause_at(size_t i)
     return i < causes()->len ? &g_array_index(causes(), analysis_cause, i) : NULL;
 }
 
-const char *analysis_cause_words(const char *cause)
+static const analysis_cause *cause_named(const char *name)
 {
     const analysis_cause *c;
     for (size_t i = 0; (c = analysis_cause_at(i)) != NULL; i++)
-        if (strcmp(c->name, cause) == 0)
-            return c->words;
-    return cause;
+        if (g_strcmp0(c->name, name) == 0)
+            return c;
+    return NULL;
+}
+
+const char *analysis_cause_words(const char *cause)
+{
+    const analysis_cause *c = cause_named(cause);
+    return c ? c->words : cause;
 }
 
 const char *analysis_cause_row(const char *cause)
 {
-    const analysis_cause *c;
-    for (size_t i = 0; (c = analysis_cause_at(i)) != NULL; i++)
-        if (g_strcmp0(c->name, cause) == 0)
-            return c->row;
-    return NULL;
+    const analysis_cause *c = cause_named(cause);
+    return c ? c->row : NULL;
 }
 
 static void loss_add(GPtrArray *lines, analysis_loss_kind kind, const char *cause,

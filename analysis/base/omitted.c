@@ -8,7 +8,8 @@
 #include "analysis/base/format.h"
 #include "analysis/base/probes.h"
 
-/* The share of queued packets that matters. A short run has 1 % in flight anyway. */
+/* The smallest share of the sent packets that counts as a backlog if it is still queued at the end.
+ * A short run without any backlog can end with 1 % of its packets in flight. */
 static const double LEAST_BACKLOG = 0.02;
 
 typedef struct omission {

@@ -173,7 +173,7 @@ static void remember_mark(followed_node *n, mark what, bool own)
     n->interruptions += (what == MARK_INTERRUPTED) - (what == MARK_RESUMED);
 }
 
-/* An agent that hands a node over in a drain has served it up to then. */
+/* If a draining agent reassigns a node, that proves that it served the node until then. */
 static void confirm_drain(followed_node *n, mark what, bool own)
 {
     if (own && what == MARK_RELEASED && n->drains && !n->released && n->state == PERHAPS_SERVED)
