@@ -5,7 +5,9 @@
 GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
 {
     enum { MOST_NAMED_POINTS = 3 };
-    /* A sweep may reuse a run that was made outside it, whose point then has no name. */
+    /* A sweep may reuse a run that was made outside it, whose point then has no name. Points are
+     * named but never counted, since the runs of a policy that lacks the swept key belong to all
+     * points. */
     return analysis_texts(r,
         "WITH used AS MATERIALIZED (SELECT run_id, policy, substr(" ANALYSIS_POINT ", 3) AS point"
         "  FROM run WHERE run_id IN (%s)),"
@@ -21,9 +23,8 @@ GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
         "  JOIN sizes USING (policy) GROUP BY text)"
         " SELECT iif(hit = p.runs, 'under ' || p.names,"
         "  printf('in %%d of %%d runs (under %%s%%s)', hit, whole.runs, p.names,"
-        "   CASE WHEN places.points = whole.points OR is_unnamed THEN ''"
-        "    WHEN places.points <= %d THEN '; at ' || places.names"
-        "    ELSE printf('; at %%d of %%d points', places.points, whole.points) END))"
+        "   iif(places.points = whole.points OR is_unnamed OR places.points > %d, '',"
+        "    '; at ' || places.names)))"
         "  || ', ' || text"
         " FROM policies p JOIN places USING (text), whole ORDER BY text", ids, MOST_NAMED_POINTS);
 }
