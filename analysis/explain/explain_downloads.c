@@ -36,6 +36,7 @@ GPtrArray *analysis_read_downloads(analysis_results *r, int64_t run_id,
             .bytes = sqlite3_column_int64(s, 2), .lost = sqlite3_column_int64(s, 3),
             .complete = sqlite3_column_int(s, 4) != 0, .agent = analysis_column(s, 5),
             .queue = sqlite3_column_double(s, 6), .cause = analysis_column(s, 7)};
+        d->outage_s = analysis_time_in_outage(story, d->began_s, d->began_s + d->took_s);
         d->home_s = analysis_time_at_home(story, d->began_s, d->began_s + d->took_s);
         d->unserved_s = fmax(0, d->took_s - d->home_s - sqlite3_column_double(s, 8));
         g_ptr_array_add(all, d);

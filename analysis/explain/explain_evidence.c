@@ -80,23 +80,6 @@ static void read_signalling(analysis_evidence *e)
              sqlite3_column_double(s, 2));
 }
 
-static void read_refused(analysis_evidence *e)
-{
-    g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, 0, NULL,
-        "SELECT mn_id, t_ns / 1e9 FROM event WHERE run_id = ?1 AND kind = 'refused'"
-        " AND mn_id IS NOT NULL ORDER BY t_ns");
-    while (analysis_row(e->r, s)) {
-        int64_t id = sqlite3_column_int64(s, 0);
-        double second = sqlite3_column_double(s, 1);
-        GArray *times = g_hash_table_lookup(e->refused, &id);
-        if (!times) {
-            times = g_array_new(FALSE, FALSE, sizeof(double));
-            g_hash_table_insert(e->refused, g_memdup2(&id, sizeof id), times);
-        }
-        g_array_append_val(times, second);
-    }
-}
-
 static double seconds_of(const char *text, double otherwise)
 {
     double value;
@@ -189,8 +172,6 @@ analysis_evidence *analysis_evidence_new(analysis_results *r, int64_t run_id)
                                          (GDestroyNotify)g_array_unref);
     e->loads = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     e->signalling = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    e->refused = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free,
-                                       (GDestroyNotify)g_array_unref);
     e->threats = g_array_new(FALSE, FALSE, sizeof(threat));
     e->messages = g_array_new(FALSE, FALSE, sizeof(analysis_lost_message));
     e->cell_changes = g_array_new(FALSE, FALSE, sizeof(double));
@@ -203,7 +184,6 @@ analysis_evidence *analysis_evidence_new(analysis_results *r, int64_t run_id)
     if (runs)
         read_long_queues(e, g_ptr_array_index(runs, 0));
     read_signalling(e);
-    read_refused(e);
     read_threats(e);
     read_failure_periods(e);
     e->handover_s = handover_latency_s(r, run_id);
@@ -218,7 +198,6 @@ void analysis_evidence_free(analysis_evidence *e)
     g_hash_table_unref(e->overloads);
     g_hash_table_unref(e->loads);
     g_hash_table_unref(e->signalling);
-    g_hash_table_unref(e->refused);
     g_array_unref(e->threats);
     g_array_unref(e->split_brains);
     g_hash_table_unref(e->outages);
@@ -368,27 +347,6 @@ const analysis_lost_message *analysis_last_lost(const analysis_evidence *e, bool
             last = m;
     }
     return last;
-}
-
-/* A node that is never served again may have given up after a rejection, however long ago. A
- * rejection explains nothing once another service has begun. */
-bool analysis_was_refused(const analysis_evidence *e, const analysis_node_story *story,
-                          double second)
-{
-    const GArray *times = g_hash_table_lookup(e->refused, &story->id);
-    const guint n = story->services->len;
-    const analysis_service *last = n ? g_ptr_array_index(story->services, n - 1) : NULL;
-    const double without_since_s = last && last->ended ? fmin(second, last->to_s) : second;
-    double since_s = without_since_s - REFUSED_S;
-    ANALYSIS_EACH(const analysis_service, s, story->services)
-        if (s->from_s <= second)
-            since_s = fmax(since_s, s->from_s);
-    for (guint i = 0; times && i < times->len; i++) {
-        double t = g_array_index(times, double, i);
-        if (t >= since_s && t < second + 1)
-            return true;
-    }
-    return false;
 }
 
 bool analysis_was_told(const analysis_evidence *e, int64_t mn_id, const analysis_service *service)

@@ -1,17 +1,16 @@
-/* What a run recorded around the losses of its nodes: overloads, signalling, lost messages,
- * rejections and attacks.
+/* What a run recorded around the losses of its nodes: overloads, signalling, lost messages and
+ * attacks.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
 
 #include "analysis/explain/explain_private.h"
 
-/* All values are seconds. A lost registration message can explain losses for REGISTERING_S, a
- * rejection for REFUSED_S, and a lost neighbour discovery message for RESOLVING_S. REGISTERING_S
- * exceeds the longest retransmission timeout of a Binding Update, 32 s (MAX_BINDACK_TIMEOUT).
- * INTERVAL_S is the time between rows of table node_load. Neighbours on the home link learn of a
- * change within AFTER_S. */
-enum { REGISTERING_S = 40, REFUSED_S = 120, RESOLVING_S = 5, INTERVAL_S = 10, AFTER_S = 2 };
+/* All values are seconds. A lost registration message can explain losses for REGISTERING_S, and a
+ * lost neighbour discovery message for RESOLVING_S. REGISTERING_S exceeds the longest
+ * retransmission timeout of a Binding Update, 32 s (MAX_BINDACK_TIMEOUT). INTERVAL_S is the time
+ * between rows of table node_load. Neighbours on the home link learn of a change within AFTER_S. */
+enum { REGISTERING_S = 40, RESOLVING_S = 5, INTERVAL_S = 10, AFTER_S = 2 };
 
 /* A lost signalling message. */
 typedef struct analysis_lost_message {
@@ -28,7 +27,6 @@ typedef struct analysis_evidence {
     /* For runs without periods of overload: text "agent interval" -> double, its load. */
     GHashTable *loads;
     GHashTable *signalling;     /* text "agent second" -> double: share of time for signalling */
-    GHashTable *refused;        /* mn_id -> GArray of double: seconds in which agents refused it */
     GArray *threats;
     bool has_failover;
     GArray *split_brains;       /* analysis_period */
@@ -74,8 +72,6 @@ void analysis_read_node_evidence(analysis_evidence *e, int64_t mn_id);
  * Binding Update or Acknowledgement is ignored once the node has registered successfully. */
 const analysis_lost_message *analysis_last_lost(const analysis_evidence *e, bool resolves,
                                                 double second);
-bool analysis_was_refused(const analysis_evidence *e, const analysis_node_story *story,
-                          double second);
 /* Was the node told to switch agents in the last seconds of this service? */
 bool analysis_was_told(const analysis_evidence *e, int64_t mn_id, const analysis_service *service);
 /* Does this second overlap a handover of the node, or the second after it? */

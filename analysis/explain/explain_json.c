@@ -15,6 +15,7 @@ static void put_service(const analysis_node_story *story, guint i, GString *out)
     analysis_json_text(out, "agent", s->agent);
     analysis_json_number(out, "from_s", s->from_s);
     analysis_json_number(out, "to_s", s->to_s);
+    analysis_json_number(out, "outage_s", analysis_time_in_outage(story, s->from_s, s->to_s));
     analysis_json_text(out, "event", s->event);
     analysis_json_text(out, "why", why);
     if (s->site) {
@@ -62,6 +63,7 @@ static void put_json_downloads(const analysis_node_story *story, GString *out)
         analysis_json_bool(out, "complete", d->complete);
         analysis_json_text(out, "agent", d->agent);
         analysis_json_number(out, "unserved_s", d->unserved_s);
+        analysis_json_number(out, "outage_s", d->outage_s);
         analysis_json_number(out, "agent_queue_packets", d->queue);
         analysis_json_text(out, "cause", d->cause);
         analysis_json_close(out, "}");

@@ -145,15 +145,6 @@ static bool is_served(const analysis_node_story *story, const analysis_loss_row 
     return false;
 }
 
-/* Will an agent serve the node soon? After a refusal it takes some seconds to find another one. */
-static bool is_served_soon(const analysis_node_story *story, double second)
-{
-    ANALYSIS_EACH(const analysis_service, s, story->services)
-        if (s->from_s > second && s->from_s < second + RESOLVING_S)
-            return true;
-    return false;
-}
-
 /* Could an overload have delayed the node's registration? Packets go to the old cell until the
  * Binding Update has passed the agent's queue, and the node drops them until the acknowledgement
  * has passed it. */
@@ -246,18 +237,6 @@ static bool awaits_first_reply(const analysis_node_story *story, const analysis_
     return strcmp(row->kind, "mobile-node") == 0 && row->second < story->registered_s;
 }
 
-/* Does this second overlap the first registration that succeeded? Every node loses packets then,
- * whether or not an agent has rejected it before. */
-static bool is_first_registration(const analysis_node_story *story, const analysis_loss_row *row)
-{
-    static const double TAKES_S = 1;    /* duplicate address detection: RFC 4861 RETRANS_TIMER */
-    if (story->services->len == 0)
-        return false;
-    const analysis_service *first = story->services->pdata[0];
-    return row->second + 1 > first->from_s - TAKES_S &&
-           (is_starting(story, row) || awaits_first_reply(story, row));
-}
-
 /* Does a handover drop packets in this way? */
 static bool is_typical_of_handover(const analysis_loss_row *row)
 {
@@ -276,16 +255,15 @@ static analysis_reason reason_of_obstacle(const analysis_evidence *e,
         return ANALYSIS_REASON_UNSYNCHRONISED;
     if (is_served(story, row))
         return ANALYSIS_REASON_OTHER;
-    if (analysis_met_binding_limit(story, row->second))
+    if (analysis_follows_rejection(story, ANALYSIS_STATUS_RESOURCES, row->second))
         return ANALYSIS_REASON_REFUSED;
     return is_discovery_stalled(e, row->second) ? ANALYSIS_REASON_DISCOVERY : ANALYSIS_REASON_OTHER;
 }
 
-/* The reason if a lost message, a rejection or an attack preceded the loss; or
- * ANALYSIS_REASON_OTHER. */
+/* The reason if a lost message or an attack preceded the loss; or ANALYSIS_REASON_OTHER. */
 static analysis_reason reason_of_earlier_event(const analysis_evidence *e,
                                                const analysis_node_story *story,
-                                               const analysis_loss_row *row, bool switches)
+                                               const analysis_loss_row *row)
 {
     const bool served = is_served(story, row);
     const analysis_reason by_failover = served ? reason_of_failover(e, story, row)
@@ -296,9 +274,6 @@ static analysis_reason reason_of_earlier_event(const analysis_evidence *e,
         ? analysis_last_lost(e, true, row->second) : NULL;
     if (m)
         return m->reason;
-    if (!served && !(switches && is_served_soon(story, row->second)) &&
-        analysis_was_refused(e, story, row->second))
-        return ANALYSIS_REASON_REFUSED;
     m = analysis_last_lost(e, false, row->second);
     if (m && m->reason != ANALYSIS_REASON_DISCOVERY)
         return m->reason;
@@ -356,10 +331,10 @@ static analysis_reason infer_reason(const analysis_evidence *e, const analysis_n
         return setback;
     if (in_outage)
         return ANALYSIS_REASON_FAILURE;
-    if (setback == ANALYSIS_REASON_REFUSED && !is_served(story, row))
-        return setback;
+    if (analysis_follows_rejection(story, ANALYSIS_ANY_STATUS, row->second))
+        return ANALYSIS_REASON_REFUSED;
     const bool switches = is_switching(e, story, &gap, row->second);
-    reason = reason_of_earlier_event(e, story, row, switches);
+    reason = reason_of_earlier_event(e, story, row);
     if (reason == ANALYSIS_REASON_OTHER)
         reason = setback;
     return reason != ANALYSIS_REASON_OTHER ? reason : reason_of_state(e, story, row, switches);
@@ -374,12 +349,11 @@ analysis_reason analysis_explain_loss(analysis_evidence *e, const analysis_node_
     if (strcmp(row->cause, "link-full") == 0)
         return analysis_reason_of_link(row->kind);
     const bool is_gone = story->left_s > 0 && row->second + 1 > story->left_s;
-    if (!is_gone && analysis_has_given_up(story, row->second))
+    if (!is_gone && analysis_has_given_up(story, row->second) &&
+        analysis_follows_rejection(story, ANALYSIS_ANY_STATUS, row->second))
         return ANALYSIS_REASON_REFUSED;
     if (find_reason(row->cause, &reason))
         return reason;
     analysis_read_node_evidence(e, story->id);
-    reason = infer_reason(e, story, row);
-    return reason == ANALYSIS_REASON_REFUSED && is_first_registration(story, row)
-        ? ANALYSIS_REASON_START : reason;
+    return infer_reason(e, story, row);
 }

@@ -6,9 +6,8 @@
 #include <math.h>
 #include <string.h>
 
-/* A node that follows an order reaches its target within ORDER_S. After a rejection, it needs up to
- * NEXT_AGENT_S to register with the next agent of its list. */
-static const double ORDER_S = 2, NEXT_AGENT_S = 5;
+/* A node that follows an order reaches its target within this time. */
+static const double ORDER_S = 2;
 
 /* Returns the event that began the agent's last failure or shutdown between two times, or NULL. */
 static const char *failure_between(analysis_results *r, int64_t run_id, int64_t agent,
@@ -136,13 +135,13 @@ const analysis_setback *analysis_setback_in_gap(const analysis_node_story *story
     return last;
 }
 
-bool analysis_met_binding_limit(const analysis_node_story *story, double second)
+bool analysis_follows_rejection(const analysis_node_story *story, int status, double second)
 {
     const analysis_period gap = last_gap(story, second + 1);
     ANALYSIS_EACH_IN(const analysis_setback, setback, story->setbacks)
-        if (setback->status == ANALYSIS_STATUS_RESOURCES && setback->to_s >= gap.from_s &&
-            setback->to_s < fmin(second + 1, gap.to_s - NEXT_AGENT_S))
-            return second < gap.to_s;
+        if (setback->status && (status == ANALYSIS_ANY_STATUS || setback->status == status) &&
+            setback->to_s >= gap.from_s && setback->to_s <= second)
+            return second + 1 <= gap.to_s;
     return false;
 }
 
@@ -153,9 +152,7 @@ analysis_reason analysis_setback_reason(const analysis_node_story *story, double
         return ANALYSIS_REASON_OTHER;
     if (setback->failure)
         return ANALYSIS_REASON_FAILED_TARGET;
-    if (setback->timed_out)
-        return ANALYSIS_REASON_UNANSWERED;
-    return setback->to_s < second + 1 ? ANALYSIS_REASON_REFUSED : ANALYSIS_REASON_OTHER;
+    return setback->timed_out ? ANALYSIS_REASON_UNANSWERED : ANALYSIS_REASON_OTHER;
 }
 
 void analysis_read_order(analysis_results *r, int64_t run_id, int64_t id,

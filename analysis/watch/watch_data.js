@@ -153,11 +153,16 @@ class Run {
             : rate(agent.rate[this.sampleAt(agent, t)] ?? 0);
     }
 
+    servesAny(agent, t) {
+        const s = this.services;
+        return s.agent.some((id, k) => id === agent.id && s.began[k] <= t && t < (s.ended[k] ?? Infinity));
+    }
+
     /* "62 % of 10 Mbit/s", or why the agent has no load. An agent that drains still forwards. */
     stateText(agent, t) {
         const absence = this.absenceAt(agent, t), load = this.loadText(agent, t);
         if (absence === 'drain')
-            return agent.rate[this.sampleAt(agent, t)] > 0 ? `draining, ${load}` : 'drained';
+            return this.servesAny(agent, t) ? `draining, ${load}` : 'drained';
         return absence ?? (agent.capacity ? `${load} of ${agent.capacity_text}` : load);
     }
 

@@ -149,21 +149,16 @@ function nodeStory(data, run, name) {
 /* "09:15:00 ha1: crash, until 10:00:00" */
 function failure(data, run, i) {
     const f = run.failures, ended = f.ended[i];
-    return [atTime(data, f.began[i]), ` ${run.agents[run.agentOf.get(f.agent[i])].name}: ${f.kind[i]}`,
+    return [atTime(data, f.began[i]), ` ${run.agents[run.agentOf.get(f.agent[i])].name}: ${f.kind[i] === 'leave' ? 'drain' : f.kind[i]}`,
             ...(ended === null ? [] : [', until ', atTime(data, ended)])];
 }
 
 /* ---- an agent ------------------------------------------------------------------------------------- */
 
-/* What nodes sent through the agent in the ten seconds around t, most first. It is unknown with route optimisation. */
-function heaviest(run, agent, t) {
-    if (run.bypassed)
-        return [];
-    const l = run.loads, {seconds, first, last} = run.loadsAround(t), nodes = [];
-    for (let i = first; i < last; i++)
-        if (l.agent[i] === agent.id)
-            nodes.push([l.bytes[i] * 8 / seconds, run.nodes.name[run.nodeOf.get(l.node[i])]]);
-    return nodes.sort((a, b) => b[0] - a[0]);
+/* [bit/s, name] of those of these nodes that had traffic in the ten seconds around t, most first. */
+function heaviest(run, nodes, t) {
+    const {rates} = run.trafficAt(t);
+    return nodes.filter(node => rates[node] > 0).map(node => [rates[node], run.nodes.name[node]]).sort((a, b) => b[0] - a[0]);
 }
 
 /* The longest periods of overload that the run measured at the agent, by time: "70.0 s to 79.0 s: up to 150 %". */
@@ -179,18 +174,18 @@ function agentStory(data, run, name, t) {
     const agent = run.agents.find(a => a.name === name);
     if (!agent)
         return [element('p', {}, 'This run has no such agent.')];
-    const i = Math.max(0, run.sampleAt(agent, t)), f = run.failures, nodes = heaviest(run, agent, t);
+    const i = Math.max(0, run.sampleAt(agent, t)), f = run.failures;
     const failures = f.agent.flatMap((id, k) => id === agent.id ? [failure(data, run, k)] : []);
     const queue = run.queueAt(agent, t), rejected = run.countRejected(agent, -1, t);
-    const served = run.nodesByAgent(Math.min(t, run.end - 1))[run.agents.indexOf(agent)].length;
+    const now = Math.min(t, run.end - 1), nodes = run.nodesByAgent(now)[run.agents.indexOf(agent)];
     const busy = agent.capacity || run.absenceAt(agent, t) ? ` (${run.stateText(agent, t)})` : '';
     const queued = queue ? `${plural(queue.packets, 'packet')} in its queue, ` : '';
     return [
-        element('p', {}, `Now: ${rate(agent.rate[i] ?? 0)}${busy}, ${queued}${plural(served, 'node')}`),
+        element('p', {}, `Now: ${rate(agent.rate[i] ?? 0)}${busy}, ${queued}${plural(nodes.length, 'node')}`),
         ...(rejected ? [element('p', {}, `Rejected at max-bindings so far: ${plural(rejected, 'registration')}`)] : []),
-        ...listUnder('Failures', failures),
+        ...listUnder('Failures and drains', failures),
         ...listUnder('Its heaviest nodes now',
-                     nodes.slice(0, 6).map(([bps, node]) => [chooser('node', node), ' ' + rate(bps)])),
+                     heaviest(run, nodes, now).slice(0, 6).map(([bps, node]) => [chooser('node', node), ' ' + rate(bps)])),
         ...listUnder('Overload periods (load over the preceding 10 s)', overloads(data, run, agent)),
     ];
 }
@@ -237,7 +232,7 @@ function highlights(data, run, ofClass) {
     const slow = slowestDownloads(run, null).filter(measured).slice(0, 5).map(i =>
         [chooser('node', run.nodes.name[run.nodeOf.get(run.downloads.node[i])]), ': ', ...download(data, run, i)]);
     return [list(items), ...classes(run), ...(slow.length ? [element('h3', {}, 'Slowest ' + run.transfers), list(slow)] : []),
-            ...(losers.length ? [element('h3', {}, 'Nodes with the most loss'), list(losers)] : [])];
+            ...(losers.length ? [element('h3', {}, 'Nodes with the most loss after the warm-up'), list(losers)] : [])];
 }
 
 /* The section below the pictures: a column for each run. */

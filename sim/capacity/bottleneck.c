@@ -40,7 +40,7 @@ void capacity_loss_lines(const capacity_losses *losses, GPtrArray *lines)
     static const char *const words[ANALYSIS_N_OCCASIONS] = {
         [ANALYSIS_OVERLOAD] = "in full agent queues",
         [ANALYSIS_FAILURE] = "after an agent had failed",
-        [ANALYSIS_START] = "before any agent served the node",
+        [ANALYSIS_START] = "before the node's first registration had taken effect",
         [ANALYSIS_CHANGE] = "while nodes changed their agent",
         [ANALYSIS_HANDOVER] = "while nodes changed their cell"};
     for (int i = 0; i < ANALYSIS_N_OCCASIONS; i++)
