@@ -1,4 +1,4 @@
-/* The page of `mip6sim watch`: time, buttons, keys, clicks. watch_draw.js draws, watch_story.js tells.
+/* The page of `mip6sim watch`: playback and input. watch_draw.js draws the pictures, and watch_story.js writes the texts.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 'use strict';
 
@@ -22,7 +22,7 @@ class Page {
         this.panels = data.runs.map(run => this.makePanel(run));
         this.listen();
         this.readAddress();
-        /* A minute for the whole run, unless that is slower than it went. */
+        /* The default is the lowest speed that plays the whole run within a minute. */
         this.speed = SPEEDS.find(speed => speed * 60000 >= data.end) ?? SPEEDS[SPEEDS.length - 1];
         this.get('speed').value = this.speed;
         this.draw();
@@ -122,7 +122,7 @@ class Page {
         this.get('speed').value = this.speed;
     }
 
-    /* The nearest node below the pointer, the one on top, or the agent of the box. */
+    /* Selects the nearest node within 8 pixels of the pointer, or else the agent whose box was clicked. */
     click(drawn, event) {
         let nearest = 8, node = null;
         for (const [which, [x, y, wide, high]] of drawn.places) {
@@ -204,7 +204,7 @@ class Page {
         drawLanes(data, this.get('line'), t, colours);
         for (const panel of this.panels)
             this.drawPanel(panel, colours);
-        /* Texts that change all the time cannot be read. */
+        /* During playback the texts change at most twice a second, so that they can be read. */
         const chosen = JSON.stringify(this.chosen), wanted = [chosen, this.chosen.agent ? Math.floor(t / 1000) : 0].join();
         const soon = this.playing && chosen === this.toldOf && performance.now() - this.told < 500;
         if (wanted !== this.wanted && !soon) {

@@ -1,4 +1,4 @@
-/* The data of a page, made ready for looking up what was at a time. Times are in ms.
+/* Indexes the data of a page, so that the state at any time can be looked up. Times are in ms.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 'use strict';
 
@@ -29,7 +29,7 @@ function indexById(ids) {
     return new Map(ids.map((id, i) => [id, i]));
 }
 
-/* When each node was with which agent. The last agent stands for none. */
+/* The periods in which each node was bound to each agent. The index after the last agent means "no agent". */
 class Stays {
     constructor(run) {
         this.starts = new Uint32Array(run.n + 1);
@@ -51,7 +51,7 @@ class Stays {
         this.to.push(to);
     }
 
-    /* A node exists while it has a path. In between, an agent may still have its binding. */
+    /* A node exists only while it has a path, so only that part of a gap between services counts as "no agent". */
     addNode(run, i) {
         const s = run.services, p = run.paths, none = run.agents.length;
         let path = run.pathStarts[i], last = run.pathStarts[i + 1], served = 0;
@@ -88,7 +88,7 @@ class Stays {
         return most;
     }
 
-    /* The row of a node at a time; -1: it does not exist. */
+    /* The index of the node's period at t, or -1 if the node is at home or does not exist then. */
     at(node, t) {
         for (let k = this.starts[node + 1] - 1; k >= this.starts[node]; k--)
             if (this.from[k] <= t)
@@ -126,12 +126,12 @@ class Run {
         return i === undefined ? name : `${name}, ${this.sites.site[i]}`;
     }
 
-    /* Of the sample that ends at or after t. */
+    /* The index of the first sample that ends at or after t. */
     sampleAt(agent, t) {
         return Math.min(countUpTo(agent.t, t - 1), agent.t.length - 1);
     }
 
-    /* `load` is in thousandths of the time; without a limit in bit/s, where the largest counts as full. */
+    /* The value of `load` that counts as 100 %. `load` is in thousandths, or in bit/s for an agent without a capacity limit. */
     fullLoad(agent) {
         return agent.capacity ? 1000 : this.largest;
     }
@@ -188,7 +188,7 @@ class Run {
         return limited.length ? limited : this.agents;
     }
 
-    /* By sample: the load of the most loaded agent. */
+    /* Returns the load of the most loaded agent for each sample. */
     highestLoads() {
         const times = this.agents.length ? this.agents[0].t : [];
         const agents = this.rankedAgents();
@@ -281,7 +281,7 @@ class Run {
             : this.nodes.id.filter((_, node) => this.stays.at(node, t) < 0 && this.placeAt(node, t)?.[2] === home).length;
     }
 
-    /* The nodes of each agent, those with most traffic first; at last, those without an agent. */
+    /* The nodes of each agent, those with most traffic first. The last group has the nodes without an agent. */
     nodesByAgent(t) {
         const groups = Array.from({length: this.agents.length + 1}, () => []);
         for (const node of this.trafficAt(t).order) {
@@ -320,7 +320,7 @@ class Run {
     }
 }
 
-/* The data lies in the page as base64 of a gzip file. */
+/* The page embeds its data as JSON, compressed with gzip and encoded in base64. */
 async function readData() {
     const text = document.getElementById('data').textContent;
     const bytes = Uint8Array.from(atob(text), letter => letter.charCodeAt(0));

@@ -2,7 +2,7 @@
  * SPDX-License-Identifier: GPL-3.0-or-later */
 'use strict';
 
-/* Makes a canvas as wide as its place, sharp on any screen. Returns its context in CSS pixels. */
+/* Makes a canvas as wide as its parent, at the resolution of the screen. Returns its context in CSS pixels. */
 function prepare(canvas, height) {
     const scale = window.devicePixelRatio || 1, width = canvas.parentElement.clientWidth;
     if (canvas.width !== Math.round(width * scale) || canvas.height !== Math.round(height * scale)) {
@@ -18,7 +18,7 @@ function prepare(canvas, height) {
     return [c, width];
 }
 
-/* Those of the style sheet, and one for each agent. */
+/* Returns the colours of the style sheet, and one for each agent. */
 function readColours(data) {
     const style = getComputedStyle(document.documentElement);
     const colours = Object.fromEntries(['ink', 'dim', 'line', 'paper', 'tint', 'lost', 'mark']
@@ -35,7 +35,7 @@ function loadColour(data, isOverloaded) {
     return isOverloaded ? colour + '80' : colour;
 }
 
-/* The colours are made for white paper. */
+/* The agents' colours suit a white background, so the dark theme lightens them. */
 function lighter(colour) {
     return '#' + [1, 3, 5].map(at => Math.round(255 - (255 - parseInt(colour.slice(at, at + 2), 16)) * .6)
         .toString(16).padStart(2, '0')).join('');
@@ -50,7 +50,7 @@ function agentColour(colours, i) {
 const LANE = 58, BAR = 32, TIMES = 18;          /* heights of a lane, of its highest bar, of the time axis */
 const TIMES_GAP = 8;                            /* keeps the ticks of the last lane apart from those of the axis */
 
-/* Drawn once for each width; the cursor moves over it. */
+/* A lane is drawn once for each width, and drawLanes caches the picture. */
 function drawLane(data, run, c, top, width, colours) {
     const times = run.agents.length ? run.agents[0].t : [];
     const most = data.laneTop, x = t => t / data.end * width, floor = top + LANE - 9;
@@ -108,7 +108,7 @@ function drawLanes(data, canvas, t, colours) {
     c.fillRect(t / data.end * width - 1, 0, 2, height);
 }
 
-/* Where nodes are in a picture: left, top, width and height. Arrays of their own for 20,000 nodes would take
+/* Where nodes are in a picture: left, top, width and height. With 20,000 nodes, an array for each would take
  * most of a frame's time. */
 class Places {
     constructor(n) {
@@ -122,7 +122,7 @@ class Places {
         this.at[4 * node + 3] = high;
     }
 
-    /* Undefined: the node is not in the picture. */
+    /* Returns undefined if the node is not in the picture. */
     get(node) {
         return this.at[4 * node + 2] > 0 ? this.at.subarray(4 * node, 4 * node + 4) : undefined;
     }
@@ -153,7 +153,7 @@ function layoutAgents(run, width) {
             total: rows * height + (lost ? 18 + Math.ceil(lost / perLine) * dot : 0)};
 }
 
-/* Divides a rectangle among nodes[from] to nodes[to - 1]: at about half of their area, again and again.
+/* Divides a rectangle among nodes[from] to nodes[to - 1]: it splits them recursively at about half of their area.
  * upTo[i] is the area of all nodes before i. */
 function divide(nodes, upTo, from, to, x, y, wide, high, place) {
     if (to - from < 2) {
@@ -222,7 +222,7 @@ function drawAgent(data, run, i, served, l, t, c, view) {
     }
 }
 
-/* A node. It is faint where the nodes of another agent or class are looked for. */
+/* A node is drawn faintly while another agent or class is selected. */
 function drawNode(run, node, agent, x, y, wide, high, c, view) {
     const none = agent === run.agents.length, {chosen, colours} = view;
     const other = chosen.agent ? none || run.agents[agent].name !== chosen.agent
@@ -239,7 +239,7 @@ function drawNode(run, node, agent, x, y, wide, high, c, view) {
     c.globalAlpha = 1;
 }
 
-/* Last, so that no other node covers it. */
+/* Call this last, so that no other node covers the mark. */
 function markChosen(run, places, c, view) {
     const place = places.get(run.nodes.name.indexOf(view.chosen.node));
     if (!place)
@@ -252,7 +252,7 @@ function markChosen(run, places, c, view) {
     }
 }
 
-/* Returns where things are, for clicks. While it plays, nodes glide to their places. */
+/* Returns the positions of nodes and agents, for clicks. During playback, nodes glide to their places. */
 function drawAgents(data, run, canvas, t, view) {
     const l = layoutAgents(run, canvas.parentElement.clientWidth), [c] = prepare(canvas, l.total);
     const {rates} = run.trafficAt(t), places = new Places(run.n), groups = run.nodesByAgent(t), without = groups.pop();

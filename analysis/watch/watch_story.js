@@ -1,4 +1,4 @@
-/* What happened to a node, or at an agent: texts beside the pictures, with times to go to.
+/* Writes the texts below the pictures: the history of a node or agent, or the highlights of a run.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 'use strict';
 
@@ -13,7 +13,7 @@ function list(items) {
     return element('ul', {}, ...items.map(item => element('li', {}, ...[].concat(item))));
 }
 
-/* No heading without items. */
+/* An empty list gets no heading. */
 function listUnder(heading, items) {
     return items.length ? [element('h3', {}, heading), list(items)] : [];
 }
@@ -30,7 +30,7 @@ function timeText(data, t, digits = 1) {
     return [Math.floor(seconds / 3600) % 24, Math.floor(seconds / 60) % 60, seconds % 60].map(two).join(':');
 }
 
-/* A time to go to by a click; the page's listener reads it. */
+/* A button that jumps to time t. Page.listen handles the click. */
 function atTime(data, t) {
     const button = element('button', {className: 'at'}, timeText(data, t));
     button.dataset.t = t;
@@ -97,7 +97,7 @@ function lossesOf(run, node) {
     return [...sums.values()].sort((a, b) => b.packets - a.packets);
 }
 
-/* Indices of downloads, the one that took longest first. id: of a node; null: of all nodes. */
+/* Indices of downloads, the one that took longest first. `id` selects a node; null selects all. */
 function slowestDownloads(run, id) {
     const d = run.downloads, all = [...(d.node ?? []).keys()].filter(i => id === null || d.node[i] === id);
     return all.sort((a, b) => (d.ended[b] - d.began[b]) - (d.ended[a] - d.began[a]));
@@ -205,8 +205,8 @@ function classes(run) {
     return rows.length ? [element('h3', {}, 'Node classes, after the warm-up'), element('table', {}, head, ...rows)] : [];
 }
 
-/* Times worth a look, and the nodes that suffered most, all or those of a class. The warm-up counts for nothing: all
- * nodes register then. */
+/* Lists notable times, and the nodes with the worst service, optionally of one class. The warm-up is excluded, because
+ * all nodes register then. */
 function highlights(data, run, ofClass) {
     const items = run.failures.began.map((_, i) => failure(data, run, i)), sums = new Map();
     const times = run.agents[0]?.t ?? [], first = countUpTo(times, run.warm_up);
