@@ -168,6 +168,9 @@ const char *sim_hint_key_substitute(const char *key)
          "in a scenario, `include = FILE` must precede the first section"},
         {"aqm|qdisc|red|codel|scheduler|(queue-?)?disc(ipline)?|queue-?(type|policy|model)",
          "queues are first-in first-out and drop at the tail; `queue-limit` sets their size"},
+        {"failure|crash(es)?",
+         "an agent fails with `fail = 30 s` in its own section, such as [home-agent ha0]; `failure` "
+         "there selects the kind of failure"},
         {"mtbf|mttf|mttr|failure-?(rate|probability)",
          "failures are not random: give their times, as `fail = 30 s` and `recover = 60 s` in "
          "[home-agent ha0]"},
@@ -255,6 +258,9 @@ const char *sim_hint_key(const sim_request *request, const sim_section *section,
         return hint_text("%s%s", sim_name_hint_see(key, names, list),
                          here->len > 0 ? "" : mentions_hint(section, key));
     const char *own = is_path ? NULL : own_key_meant(section->group, key, elsewhere->pdata[0]);
+    if (own && !g_ptr_array_find_with_equal_func(names, own, g_str_equal, NULL))
+        return hint_text("; the keys of %s are %s (see `mip6sim %s`)", section->variant->name,
+                         sim_names_text(names), list);
     if (own)
         return hint_text("; did you mean `%s`? The choices are %s", own, sim_names_text(names));
     const char *place = keys_elsewhere_text(key, elsewhere);

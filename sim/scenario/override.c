@@ -62,7 +62,13 @@ bool sim_override_set_path(sim_override *o, const char *path)
     const char *dot = is_axis ? strchr(path, '.') : strrchr(path, '.');
     if (!dot)
         return false;
-    const size_t header = (size_t)(dot - path), word = MIN(strcspn(path, " \t"), header);
+    size_t header = (size_t)(dot - path);
+    /* Files, messages and hints write a section in brackets, so it may be copied with them. */
+    if (*path == '[' && dot[-1] == ']') {
+        path++;
+        header -= 2;
+    }
+    const size_t word = MIN(strcspn(path, " \t"), header);
     o->section = intern_stripped(path, word);
     o->instance = intern_stripped(path + word, header - word);
     o->key = intern_stripped(dot + 1, strlen(dot + 1));
