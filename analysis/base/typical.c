@@ -29,16 +29,12 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
     "(SELECT coalesce(group_concat(key || value), '') FROM (SELECT key, value FROM sweep_point p" \
     " WHERE p.run_id = run.run_id AND key NOT GLOB 'policy.*' ORDER BY key))"
 
-/* SQL: the replications of run ?1 that most policies have, the most typical first. Arguments: the
- * peers, twice.
+/* SQL: the replications of run ?1 that most policies have, the closest first. Arguments: the peers,
+ * twice.
  *
- * A `variant` is a policy with its settings. The distance of a replication is the sum of its
- * squared deviations from the means, in units of the variance. It is rounded, so that ties do not
- * depend on the order of additions. Replications are sorted first by `weight`, and then by the
- * distance. The weight is the sum of the mean differences in loss of those pairs of variants whose
- * order the replication reverses.
- *
- * The last column tells whether the replication alone has a variant's lowest or highest value. */
+ * A `variant` is a policy with its settings. The distance of a replication is the sum, over the
+ * variants, of the absolute difference between its loss ratio and the mean. It is rounded, so that
+ * ties do not depend on the order of additions. The last column is true unless all are tied. */
 #define REPLICATIONS \
     "WITH me AS (SELECT policy, config_sha256, seed, code_version, " WORLD " AS world FROM run" \
     "  WHERE run_id = ?1)," \
@@ -50,29 +46,13 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
     "  AND replication IN (SELECT replication FROM own) GROUP BY variant, replication)," \
     " shared AS (SELECT replication, count(DISTINCT policy) AS n FROM near GROUP BY 1)," \
     " common AS (SELECT replication FROM shared WHERE n = (SELECT max(n) FROM shared))," \
-    " measured AS MATERIALIZED (SELECT variant, replication, name, value FROM near" \
-    "  JOIN common USING (replication) CROSS JOIN metric m ON m.run_id = near.run_id" \
-    "  WHERE node_id IS NULL AND name IN ('loss_ratio', 'overloaded_share', 'delay_p99'," \
-    "  'peak_queue_packets'))," \
-    " deviation AS MATERIALIZED (SELECT *, value - avg(value) OVER (PARTITION BY variant, name)" \
-    "  AS d FROM measured WHERE name <> 'peak_queue_packets')," \
-    " scaled AS (SELECT replication," \
-    "  d * d / (avg(d * d) OVER (PARTITION BY variant, name) + 1e-18) AS square FROM deviation)," \
-    " distance AS (SELECT replication, round(total(square), 6) AS far FROM scaled GROUP BY 1)," \
-    " pair AS (SELECT replication, a.variant || ' ' || b.variant AS two, a.value - b.value AS x" \
-    "  FROM deviation a JOIN deviation b USING (replication, name)" \
-    "  WHERE name = 'loss_ratio' AND a.variant < b.variant)," \
-    " usual AS (SELECT two, avg(x) AS mean FROM pair GROUP BY 1)," \
-    " reversed AS (SELECT replication, round(total(abs(mean) * (x * mean < 0)), 12) AS weight" \
-    "  FROM pair JOIN usual USING (two) GROUP BY 1)," \
-    " ranked AS (SELECT replication, count(*) OVER (alike ORDER BY value) AS up_to," \
-    "  count(*) OVER (alike ORDER BY value DESC) AS down_to FROM measured" \
-    "  WHERE value IS NOT NULL WINDOW alike AS (PARTITION BY variant, name))" \
-    " SELECT own.run_id, replication, count(*) OVER ()," \
-    "  replication IN (SELECT replication FROM ranked WHERE 1 IN (up_to, down_to))" \
-    " FROM own JOIN common USING (replication)" \
-    " LEFT JOIN distance USING (replication) LEFT JOIN reversed USING (replication)" \
-    " ORDER BY coalesce(weight, 0), far NULLS LAST, replication"
+    " deviation AS (SELECT replication, value - avg(value) OVER (PARTITION BY variant) AS d" \
+    "  FROM near JOIN common USING (replication) CROSS JOIN metric m ON m.run_id = near.run_id" \
+    "  WHERE node_id IS NULL AND name = 'loss_ratio')," \
+    " distance AS (SELECT replication, round(sum(abs(d)), 12) AS far FROM deviation GROUP BY 1)" \
+    " SELECT own.run_id, replication, count(*) OVER (), far < max(far) OVER ()" \
+    " FROM own JOIN common USING (replication) LEFT JOIN distance USING (replication)" \
+    " ORDER BY far NULLS LAST, replication"
 
 analysis_typical analysis_typical_of(analysis_results *r, const char *peers, int64_t run_id)
 {
@@ -82,14 +62,13 @@ analysis_typical analysis_typical_of(analysis_results *r, const char *peers, int
     return (analysis_typical){.run_id = sqlite3_column_int64(s, 0),
                               .replication = sqlite3_column_int64(s, 1),
                               .of = (guint)sqlite3_column_int(s, 2),
-                              .is_extreme = sqlite3_column_int(s, 3)};
+                              .is_closest = sqlite3_column_int(s, 3)};
 }
 
 const char *analysis_typical_words(const analysis_typical *t)
 {
     if (t->of <= 1)
         return "the only one that all policies have";
-    if (t->of == 2 || t->is_extreme)    /* two runs are equally far from their mean */
-        return analysis_print("one of %u", t->of);
-    return analysis_print("the most typical of %u in ranking, loss, overload and delay", t->of);
+    return t->is_closest ? analysis_print("the closest of %u to the policies' mean loss", t->of)
+                         : analysis_print("one of %u", t->of);
 }

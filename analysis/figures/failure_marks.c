@@ -4,6 +4,13 @@
 
 enum { MOST_FAILURES = 20 };
 
+const char *analysis_plot_failure_word(analysis_plot *p)
+{
+    const double drains = analysis_number(p->results,
+        "SELECT avg(kind = 'leave') FROM failure WHERE run_id IN (%s)", p->ids);
+    return drains == 1 ? "drain" : drains > 0 ? "failure or drain" : "failure";
+}
+
 void analysis_plot_mark_failures(analysis_plot *p, int64_t run)
 {
     static const char *const looks[] = {ANALYSIS_FAILURE_START, ANALYSIS_FAILURE_END};

@@ -9,5 +9,7 @@
 #define ANALYSIS_FAILURE_START "lw 1.2 dt 1 lc rgb '#777777'"
 #define ANALYSIS_FAILURE_END "lw 1.2 dt 2 lc rgb '#888888'"
 
+/* What the runs shown have: "failure", "drain", or "failure or drain". */
+const char *analysis_plot_failure_word(analysis_plot *plot);
 /* Draws the lines of a run in the following panels, in place of all earlier arrows. */
 void analysis_plot_mark_failures(analysis_plot *plot, int64_t run_id);

@@ -48,8 +48,8 @@ int analysis_time_put_samples(analysis_plot *p, const series *s, const agents *a
 
 /* ---- figure_time_lanes.c ------------------------------------------------------------------ */
 
-/* Draw the legend, and remove the samples that are known to misrepresent a queue. */
-void analysis_time_begin_lanes(analysis_plot *p, const agents *a);
+/* Draw the legend, and warn if the samples are known to overstate a queue. */
+void analysis_time_begin_lanes(analysis_plot *p);
 /* The longest queue after the warm-up, as these runs ("1, 2") measured it; 0 if they did not. */
 double analysis_time_peak(analysis_plot *p, const char *ids);
 /* Draw the lanes of group g at p->top, and raise *most to their largest value. */

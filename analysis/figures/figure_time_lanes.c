@@ -153,12 +153,12 @@ static const char *overflow_words(analysis_plot *p, const char *id)
         : analysis_print("; %.*f %% lost in full queues", share < 0.0995, 100 * share);
 }
 
-/* The peak queue varies widely between replications, so the mean follows if it is far off. */
+/* The peak queue varies widely between replications, so the heading adds a mean that differs. */
 static const char *mean_peak_words(analysis_plot *p, guint g, double peak)
 {
     const analysis_sample all = analysis_metric(p->results, analysis_plot_group(p, g),
                                                 "peak_queue_packets");
-    if (!(fabs(peak - all.mean) > fmax(0.25 * all.mean, 1)))
+    if (all.n < 2 || round(all.mean) == peak)
         return "";
     return analysis_print(" (mean of %zu runs: %s)", all.n, analysis_format_count(round(all.mean)));
 }
@@ -253,82 +253,8 @@ double analysis_time_lane_tic(double most)
     return most;
 }
 
-enum { LEAST_SAMPLES = 8 };     /* fewer are no pattern */
-
-/* The queue length above 0 that the samples after from_s show most often. *share: the fraction
- * of these samples that show it, or 0 if they are too few to be a pattern. */
-static int64_t commonest_queue(const analysis_agent_samples *agent, double from_s, double *share)
+static void put_lanes_legend(analysis_plot *p, const char *runs)
 {
-    g_autoptr(GHashTable) counts = g_hash_table_new(g_int64_hash, g_int64_equal);
-    int64_t commonest = 0;
-    int most = 0, all = 0;
-    ANALYSIS_EACH_IN(analysis_load_sample, sample, agent->samples) {
-        if (sample->t_s <= from_s)
-            continue;
-        const int n = GPOINTER_TO_INT(g_hash_table_lookup(counts, &sample->queue_packets)) + 1;
-        g_hash_table_insert(counts, &sample->queue_packets, GINT_TO_POINTER(n));
-        all++;
-        if (sample->queue_packets > 0 && n > most) {
-            most = n;
-            commonest = sample->queue_packets;
-        }
-    }
-    *share = most >= LEAST_SAMPLES ? (double)most / all : 0;
-    return commonest;
-}
-
-/* Samples that coincide with periodic packets look like a standing queue. They are removed if they
- * are frequent and visible, and if they alone would exceed the mean that the run has measured. */
-static void remove_aliases(analysis_plot *p, const agents *a, int64_t run_id,
-                           const analysis_agent_samples *agent)
-{
-    double share;
-    const int64_t alias = commonest_queue(agent, analysis_warm_up_s(p->results, run_id), &share);
-    if (share <= 0.2 || (double)alias < 0.05 * a->highest ||
-        !analysis_any(p->results, "SELECT 1 FROM metric WHERE run_id = %" G_GINT64_FORMAT
-                      " AND node_id = %" G_GINT64_FORMAT " AND name = 'queue_mean_packets'"
-                      " AND 1.5 * value < %g", run_id, agent->id, share * (double)alias))
-        return;
-    ANALYSIS_EACH_IN(analysis_load_sample, sample, agent->samples)
-        if (sample->queue_packets == alias)
-            sample->queue_packets = 0;
-    analysis_plot_warn(p, "Samples that only coincide with periodic packets are drawn as 0");
-}
-
-/* An agent's timers start when it enters service, so its periodic packets may meet every sample
- * from then on. The least queue of such a period is subtracted if it is at most a packet for each
- * agent, and if the agent was idle too often for a queue in every sample to be chance. */
-static void remove_floor(analysis_plot *p, const agents *a, const analysis_agent_samples *agent,
-                         double from_s)
-{
-    static const double MOST_BUSY = 0.8, CHANCE = 1e-3;
-    double packets = 0, bytes = 0, to_s = from_s;
-    int64_t least = INT64_MAX;
-    int n = 0;
-    ANALYSIS_EACH_IN(const analysis_load_sample, sample, agent->samples) {
-        if (sample->t_s <= from_s || !analysis_agent_serves(agent, from_s, sample->t_s + 1e-6))
-            continue;
-        packets += (double)sample->packets;
-        bytes += (double)sample->bytes;
-        least = MIN(least, sample->queue_packets);
-        to_s = sample->t_s;
-        n++;
-    }
-    if (n < LEAST_SAMPLES || least == 0 || least > a->names->len)
-        return;
-    const double busy = analysis_server_load(&agent->server, packets, bytes, to_s - from_s);
-    if (!(busy < MOST_BUSY && pow(busy, n) < CHANCE))
-        return;
-    ANALYSIS_EACH_IN(analysis_load_sample, sample, agent->samples)
-        if (sample->t_s > from_s && sample->t_s <= to_s)
-            sample->queue_packets -= least;
-    analysis_plot_warn(p, "Periodic packets that meet every sample of %s are subtracted",
-                       agent->name);
-}
-
-static void put_lanes_legend(analysis_plot *p)
-{
-    g_autofree char *runs = analysis_plot_run_ids(p);
     char *labels[3] = {(char *)"samples"};
     const char *styles[3] = {"lines lw 9 " AREA};
     int n = 1;
@@ -343,15 +269,13 @@ static void put_lanes_legend(analysis_plot *p)
     analysis_plot_legend_panel(p, labels, styles, n);
 }
 
-void analysis_time_begin_lanes(analysis_plot *p, const agents *a)
+void analysis_time_begin_lanes(analysis_plot *p)
 {
-    for (guint g = 0; g < p->shown; g++)
-        ANALYSIS_EACH(const analysis_agent_samples, agent, a->panels[g].sampled) {
-            remove_aliases(p, a, a->panels[g].run_id, agent);
-            ANALYSIS_EACH_IN(const analysis_absence, away, agent->absences)
-                remove_floor(p, a, agent, away->to_s);
-        }
-    put_lanes_legend(p);
+    g_autofree char *runs = analysis_plot_run_ids(p);
+    const char *aliased = analysis_aliased_queue_note(p->results, runs, 1);
+    if (aliased)
+        analysis_plot_warn(p, "%s", aliased);
+    put_lanes_legend(p, runs);
     analysis_plot_add(p, "unset key; set xtics scale 0.4; set ytics (TIC) font SMALL");
     analysis_plot_add(p, "set style textbox opaque noborder margins 0.5,0.1");
 }

@@ -252,8 +252,8 @@ static void tell_replications(analysis_plot *p, const GArray *chosen)
                            list->str);
 }
 
-/* Make a label tell the loss of the run that is drawn, because a picture of one run rarely shows
- * it. The mean of the group follows if it differs by more than a tenth. */
+/* Adds the loss of the run that is drawn to a label, because a picture of one run rarely shows it.
+ * The mean of the group follows, so that a reader can judge how representative the run is. */
 static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id)
 {
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
@@ -267,7 +267,7 @@ static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id)
     const char *label = plain;
     if (lost >= ANALYSIS_LEAST_LOSS || all.mean >= ANALYSIS_LEAST_LOSS) {
         label = analysis_print("%s, %.*f %% lost", label, lost < 0.0995, 100 * lost);
-        if (fabs(lost - all.mean) > fmax(0.1 * all.mean, 0.001))
+        if (all.n > 1)
             label = analysis_print("%s (mean of %zu runs: %.*f %%)", label, all.n,
                                    all.mean < 0.0995, 100 * all.mean);
     }

@@ -3,10 +3,12 @@
 #include "analysis/figures/unserved.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/base/format.h"
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
+#include "analysis/figures/failure_marks.h"
 #include "analysis/figures/node_service.h"
 
 /* The time axis is divided into STEPS intervals of about one pixel. */
@@ -14,9 +16,6 @@ enum { STEPS = 800, LANE_HEIGHT = 30, HEADING_ROOM = 8, LANE_ROOM = 11 };
 enum { COVER_TAG = 900 };       /* of a gnuplot object and a label */
 
 #define COLOUR "'#7a0177'"
-
-/* The lane of lost packets is omitted if no second of any run has this loss, in percent. */
-static const double LEAST_LOSS_PERCENT = 1;
 
 typedef struct unserved_lane {
     double values[STEPS];       /* the largest value in each interval */
@@ -34,7 +33,7 @@ typedef struct unserved_run {
 struct analysis_unserved {
     double from_s, to_s;
     double most_nodes, loss_top;
-    bool has_loss;              /* see LEAST_LOSS_PERCENT */
+    bool has_loss;              /* some run has lost a packet in the time that is drawn */
     bool counts_failed;         /* see needs_failed_count */
     unserved_run runs[];        /* by group */
 };
@@ -157,7 +156,7 @@ static void count_unserved(const analysis_unserved *u, const GArray *changes, un
 
 /* A run records the packets of each second from its first failure on. The lane has their number,
  * because a share would make a second with three packets look like a blackout. */
-static void read_loss_lane(analysis_results *r, int64_t run_id, analysis_unserved *u,
+static void read_loss_lane(analysis_results *r, int64_t run_id, const analysis_unserved *u,
                            unserved_run *run)
 {
     run->loss_from_s = NAN;
@@ -165,20 +164,17 @@ static void read_loss_lane(analysis_results *r, int64_t run_id, analysis_unserve
         return;
     const double steps_per_s = STEPS / (u->to_s - u->from_s);
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
-        "SELECT t_ns / 1e9, 100. * lost_packets / max(lost_packets + delivered_packets, 1),"
-        " lost_packets, avg(lost_packets + delivered_packets) OVER ()"
+        "SELECT t_ns / 1e9, lost_packets, avg(lost_packets + delivered_packets) OVER ()"
         " FROM failure_second WHERE run_id = ?1 ORDER BY t_ns");
     while (analysis_row(r, s)) {
-        const double end_s = sqlite3_column_double(s, 0), percent = sqlite3_column_double(s, 1);
+        const double end_s = sqlite3_column_double(s, 0), lost = sqlite3_column_double(s, 1);
         const double first = floor((end_s - 1 - u->from_s) * steps_per_s);
         const double end = ceil((end_s - u->from_s) * steps_per_s);
-        const double lost = sqlite3_column_double(s, 2);
-        run->mean_packets = sqlite3_column_double(s, 3);
+        run->mean_packets = sqlite3_column_double(s, 2);
         run->loss_from_s = fmin(run->loss_from_s, end_s - 1);
         for (int step = (int)fmin(fmax(first, 0), STEPS); step < fmin(end, STEPS); step++) {
             run->loss.values[step] = fmax(run->loss.values[step], lost);
             run->loss.most = fmax(run->loss.most, lost);
-            u->has_loss = u->has_loss || percent >= LEAST_LOSS_PERCENT;
         }
     }
 }
@@ -198,6 +194,7 @@ analysis_unserved *analysis_unserved_read(analysis_plot *p, double from_s, doubl
         g_autoptr(GArray) changes = read_count_changes(p->results, run_id, u, run);
         count_unserved(u, changes, &run->nodes);
         read_loss_lane(p->results, run_id, u, run);
+        u->has_loss = u->has_loss || run->loss.most > 0;
         u->most_nodes = fmax(u->most_nodes, run->nodes.most);
         u->loss_top = fmax(u->loss_top, fmax(run->loss.most, run->mean_packets));
     }
@@ -253,13 +250,21 @@ static void fill_unserved_lane(analysis_plot *p, const analysis_unserved *u,
                              "lc rgb " COLOUR " fc rgb " COLOUR " notitle", p->file, block);
 }
 
+static const char *unserved_words(analysis_plot *p, const unserved_run *run)
+{
+    if (!run->failed)
+        return "rejected and without an agent";
+    if (strcmp(analysis_plot_failure_word(p), "drain") == 0)
+        return run->rejected ? "in an outage or rejected" : "in an outage";
+    return run->rejected ? "at a failed agent, in an outage or rejected"
+                         : "at a failed agent or in an outage";
+}
+
 static void put_nodes_lane(analysis_plot *p, const analysis_unserved *u, guint g)
 {
     const unserved_run *run = &u->runs[g];
     const char *id = analysis_print("%" G_GINT64_FORMAT, analysis_plot_run(p, g));
-    const char *reason = !run->failed ? "rejected and without an agent"
-                       : run->rejected ? "at a failed agent, in an outage or rejected"
-                                       : "at a failed agent or in an outage";
+    const char *reason = unserved_words(p, run);
     const char *heading = analysis_print("%snodes %s: up to %s",
                                          analysis_scale_of(p->results, id) > 1 ? "sampled " : "",
                                          reason, analysis_format_count(run->nodes.most));

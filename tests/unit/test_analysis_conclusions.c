@@ -349,7 +349,7 @@ Test(analysis_conclusions, a_strip_ends_with_its_session)
     for (guint row = 0; row < 30; row++)
         PLOTS(d, 0, row, 2, 1);
     cr_assert_gt(plotted(d, 0, 29, 0), 90, "the sessions shown cover the run");
-    SAYS(d->script, "30 of 100 nodes, evenly spaced");
+    SAYS(d->script, "30 selected nodes, evenly spaced");
 }
 
 /* mn50 never changes its agent, and has an outage from the crash at 60 s until 80 s, although the
@@ -460,8 +460,8 @@ Test(analysis_conclusions, figures_over_time_show_a_typical_replication_and_the_
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
         g_autoptr(analysis_drawing) all = figure(names[i]);
         g_autoptr(analysis_drawing) one = figure_with(names[i], NULL, "fair");
-        SAYS(all->caption, "Replication 10 is shown, the most typical of 20");
-        SAYS(one->caption, "Replication 10 is shown, the most typical of 20");
+        SAYS(all->caption, "Replication 10 is shown, the closest of 20");
+        SAYS(one->caption, "Replication 10 is shown, the closest of 20");
         SAYS(all->script, "rectangle from graph 0, graph 0 to first 20,");
         SAYS(all->script, "shaded: warm-up");
     }
