@@ -150,7 +150,7 @@ static const char *overflow_words(analysis_plot *p, const char *id)
     if (!(share > 0))
         return "";
     return share < 0.0005 ? "; under 0.1 % lost in full queues"
-        : analysis_print("; %.*f %% lost in full queues", share < 0.0995, 100 * share);
+        : analysis_print("; %s lost in full queues", analysis_plot_percent(share));
 }
 
 /* The peak queue varies widely between replications, so the heading adds a mean that differs. */

@@ -266,10 +266,10 @@ static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id)
                                                 "loss_ratio");
     const char *label = plain;
     if (lost >= ANALYSIS_LEAST_LOSS || all.mean >= ANALYSIS_LEAST_LOSS) {
-        label = analysis_print("%s, %.*f %% lost", label, lost < 0.0995, 100 * lost);
+        label = analysis_print("%s, %s lost", label, analysis_plot_percent(lost));
         if (all.n > 1)
-            label = analysis_print("%s (mean of %zu runs: %.*f %%)", label, all.n,
-                                   all.mean < 0.0995, 100 * all.mean);
+            label = analysis_print("%s (mean of %zu runs: %s)", label, all.n,
+                                   analysis_plot_percent(all.mean));
     }
     analysis_subject without_loss = *p->subject;
     without_loss.is_lossy = false;

@@ -65,7 +65,8 @@ struct analysis_unserved {
     " UNION ALL SELECT mn_id, from_ns / 1e9, to_ns / 1e9, 0 FROM stay WHERE kind = 'refused'" \
     "  AND %d ORDER BY 1, 2"
 
-/* A shorter time from a rejection to a registration is only the attempt at the next agent. */
+/* A rejected node that registers within this time has only tried the next agent, and is not counted
+ * as being without service. */
 static const double NEXT_ATTEMPT_S = 2;
 
 typedef struct count_change {
