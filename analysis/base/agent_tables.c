@@ -434,6 +434,16 @@ GPtrArray *analysis_load_table(analysis_results *r, analysis_runs *const *column
     return tables;
 }
 
+GPtrArray *analysis_extreme_loads(analysis_results *r, analysis_runs *const *columns, guint n)
+{
+    GPtrArray *tables = g_ptr_array_new_with_free_func(agent_table_free);
+    agent_view v = view_of(r, columns, n, false);
+    if (has_one_unit(&v) && v.lines->len > 0 && v.window_s > 0)
+        add_short_table(tables, &v, 0);
+    view_clear(&v);
+    return tables;
+}
+
 GPtrArray *analysis_agent_tables(analysis_results *r, analysis_runs *const *columns, guint n,
                                  guint most_agents, bool splits_ranks)
 {

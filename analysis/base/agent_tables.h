@@ -31,3 +31,7 @@ GPtrArray *analysis_agent_tables(analysis_results *results, analysis_runs *const
  * table of ranked loads of analysis_agent_tables. */
 GPtrArray *analysis_load_table(analysis_results *results, analysis_runs *const *columns, guint n,
                                guint most_agents);
+/* Like analysis_load_table, with only the highest and the lowest rank. Every row has cells. There
+ * is no table if only some agents have a capacity, since their loads have no common unit. */
+GPtrArray *analysis_extreme_loads(analysis_results *results, analysis_runs *const *columns,
+                                  guint n);

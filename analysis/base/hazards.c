@@ -16,15 +16,15 @@ GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
         " places AS (SELECT text, count(*) AS points, group_concat(point, '; ') AS names,"
         "  min(point) = '' AS is_unnamed"
         "  FROM (SELECT DISTINCT text, point FROM noted) GROUP BY text),"
-        " whole AS (SELECT count(*) AS runs, count(DISTINCT point) AS points FROM used),"
+        " whole AS (SELECT count(DISTINCT point) AS points FROM used),"
         " sizes AS (SELECT policy, count(*) AS runs FROM used GROUP BY policy),"
         " policies AS (SELECT text, group_concat(policy, ', ') AS names, sum(hit) AS hit,"
         "  sum(runs) AS runs FROM (SELECT text, policy, count(*) AS hit FROM noted GROUP BY 1, 2)"
         "  JOIN sizes USING (policy) GROUP BY text)"
         " SELECT iif(hit = p.runs, 'under ' || p.names,"
-        "  printf('in %%d of %%d runs (under %%s%%s)', hit, whole.runs, p.names,"
+        "  printf('in %%d of %%d runs under %%s%%s', hit, p.runs, p.names,"
         "   iif(places.points = whole.points OR is_unnamed OR places.points > %d, '',"
-        "    '; at ' || places.names)))"
+        "    ' (at ' || places.names || ')')))"
         "  || ', ' || text"
         " FROM policies p JOIN places USING (text), whole ORDER BY text", ids, MOST_NAMED_POINTS);
 }

@@ -21,6 +21,6 @@
     " OR text GLOB 'the policy takes capacities*' OR text GLOB 'packet gaps are rounded*')"
 
 /* The hazards of these runs ("1, 2"). Each begins with the runs that have it: "under fair, " if all
- * runs of that policy do, or else "in 3 of 20 runs (under fair), ". If these are only a few points
+ * runs of that policy do, or else "in 3 of 20 runs under fair, ". If these are only a few points
  * of a sweep, it names them too. */
 GPtrArray *analysis_hazard_notes(analysis_results *results, const char *ids);

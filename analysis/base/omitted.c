@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
+#include "analysis/base/outage_mix.h"
 #include "analysis/base/probes.h"
 
 /* The smallest share of the sent packets that counts as a backlog if it is still queued at the end.
@@ -168,8 +169,8 @@ static bool has_stalled_downloads(analysis_results *results, const char *run_ids
            analysis_time_cut_by_end(results, &cases) > MUCH;
 }
 
-bool analysis_is_lower_bound(analysis_results *results, const char *run_ids,
-                             const analysis_metric_row *row, const analysis_means *means)
+static bool is_censored(analysis_results *results, const char *run_ids,
+                        const analysis_metric_row *row, const analysis_means *means)
 {
     for (const omission *o = omissions; o < omissions + G_N_ELEMENTS(omissions); o++) {
         if (!o->censored || !omission_applies(o, row))
@@ -184,6 +185,30 @@ bool analysis_is_lower_bound(analysis_results *results, const char *run_ids,
     static const char *const extremes[] = {"peak_queue_packets", "peak_queue_bytes", "delay_p99",
                                            "delay_max", NULL};
     return row->name && g_strv_contains(extremes, row->name) && has_growing_queue(results, run_ids);
+}
+
+double analysis_unresolved_below_s(analysis_results *results, const char *run_ids,
+                                   const analysis_metric_row *row, double value)
+{
+    if (!row->name || !analysis_is_outage_duration(row->name) ||
+        strcmp(row->name, "failure_outage_gap") == 0)
+        return 0;
+    const double shortest_s = analysis_shortest_resolved_outage_s(results, run_ids);
+    return value < shortest_s ? shortest_s : 0;
+}
+
+analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *run_ids,
+                                       const analysis_metric_row *row, const analysis_means *means)
+{
+    const double mean = row->name ? means->mean(means->of, row->name) : NAN;
+    if (isnan(mean))
+        return (analysis_accuracy){0};
+    analysis_accuracy a = {.censored = is_censored(results, run_ids, row, means),
+                           .coarse_s = analysis_coarse_resolution_s(results, run_ids, row->name)};
+    a.lower_bound = a.censored || a.coarse_s > 0;
+    if (!a.lower_bound)
+        a.unresolved_below_s = analysis_unresolved_below_s(results, run_ids, row, mean);
+    return a;
 }
 
 bool analysis_censoring_is_harmless(analysis_results *results, const char *run_ids,
@@ -222,15 +247,20 @@ bool analysis_runs_give_lower_bound(analysis_results *results, const analysis_ru
                                     const analysis_metric_row *row)
 {
     const stored_runs stored = {results, runs};
-    return analysis_is_lower_bound(results, runs->ids, row,
-                                   &(analysis_means){stored_mean, &stored});
+    return is_censored(results, runs->ids, row, &(analysis_means){stored_mean, &stored});
+}
+
+analysis_accuracy analysis_runs_accuracy(analysis_results *results, const analysis_runs *runs,
+                                         const analysis_metric_row *row)
+{
+    const stored_runs stored = {results, runs};
+    return analysis_accuracy_of(results, runs->ids, row, &(analysis_means){stored_mean, &stored});
 }
 
 bool analysis_runs_understate(analysis_results *results, const analysis_runs *runs,
                               const analysis_metric_row *row)
 {
-    return analysis_runs_give_lower_bound(results, runs, row) ||
-           analysis_outage_is_coarse(results, runs->ids, row->name);
+    return analysis_runs_accuracy(results, runs, row).lower_bound;
 }
 
 const char *analysis_omits_more(const analysis_metric_row *row, const analysis_means *better,

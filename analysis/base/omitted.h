@@ -15,19 +15,33 @@ typedef struct analysis_means {
     const void *of;
 } analysis_means;
 
-/* Is the metric's value a lower bound? It is if many cases were still in progress (censored) when
- * the runs ended. Cases that were censored because their nodes left make it a lower bound only if
- * the longest cases are among them. run_ids is a list such as "1, 2, 5", and `means` gives the
- * means of metrics over those runs. */
-bool analysis_is_lower_bound(analysis_results *results, const char *run_ids,
-                             const analysis_metric_row *row, const analysis_means *means);
-/* The same with the means that the results file has. */
+/* How far the mean of a metric can be trusted. Every table takes its marks from here. */
+typedef struct analysis_accuracy {
+    /* Many cases were still in progress when the runs ended. Cases that ended because their nodes
+     * left count only if the longest cases are among them. */
+    bool censored;
+    double coarse_s;            /* sparse traffic may hide this much of each outage; or 0 */
+    bool lower_bound;           /* one of the two above applies */
+    double unresolved_below_s;  /* fluid mode shows only that the outage is below this; or 0 */
+} analysis_accuracy;
+
+/* run_ids is a list such as "1, 2, 5", and `means` gives the means of metrics over those runs. */
+analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *run_ids,
+                                       const analysis_metric_row *row, const analysis_means *means);
+/* Like analysis_accuracy_of, with the means that the results file has. */
+analysis_accuracy analysis_runs_accuracy(analysis_results *results, const analysis_runs *runs,
+                                         const analysis_metric_row *row);
+/* Returns only its member `censored`. */
 bool analysis_runs_give_lower_bound(analysis_results *results, const analysis_runs *runs,
                                     const analysis_metric_row *row);
-/* The same, or the metric is an outage duration that sparse traffic resolves only coarsely. */
+/* Returns only its member `lower_bound`. */
 bool analysis_runs_understate(analysis_results *results, const analysis_runs *runs,
                               const analysis_metric_row *row);
-/* The same for the mean of some outages, such as those of one failure. */
+/* If `value` is the duration of outages, and too short for these runs in fluid mode to resolve,
+ * returns the shortest duration that they do resolve. Otherwise returns 0. */
+double analysis_unresolved_below_s(analysis_results *results, const char *run_ids,
+                                   const analysis_metric_row *row, double value);
+/* Is the mean of some outages, such as those of one failure, censored? */
 bool analysis_outages_give_lower_bound(analysis_results *results, const analysis_cases *outages);
 
 /* Is the metric a Kaplan-Meier estimate whose censored cases are due to departures, and leave it

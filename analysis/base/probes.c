@@ -66,12 +66,15 @@ static bool has_outages_of_pausing_nodes(analysis_results *r, const char *ids)
 /* SQL: the resolution is coarse if it exceeds a fifth of the outage, and 20 ms. */
 #define IS_COARSE(GAP, OUTAGE) GAP " > max(coalesce(" OUTAGE ", 0), 0.1) / 5"
 
-bool analysis_outage_is_coarse(analysis_results *r, const char *ids, const char *metric)
+double analysis_coarse_resolution_s(analysis_results *r, const char *ids, const char *metric)
 {
     static const char *const durations[] = {"failure_outage_mean", "failure_outage_median",
                                             "failure_outage_p99", NULL};
-    return metric && g_strv_contains(durations, metric) && analysis_any(r,
-        "SELECT 1 FROM (SELECT avg(value) FILTER (WHERE name = 'failure_outage_gap') AS gap_s,"
+    if (!metric || !g_strv_contains(durations, metric))
+        return 0;
+    return analysis_number(r,
+        "SELECT total(gap_s) FROM (SELECT"
+        "  avg(value) FILTER (WHERE name = 'failure_outage_gap') AS gap_s,"
         "  avg(value) FILTER (WHERE name = '%s' AND value > 0) AS outage_s FROM metric"
         "  WHERE run_id IN (%s) AND run_id NOT IN (SELECT run_id FROM (" UNRESOLVED_RUNS ")))"
         " WHERE outage_s > 0 AND " IS_COARSE("gap_s", "outage_s"), metric, ids, ids);

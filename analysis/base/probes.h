@@ -17,9 +17,9 @@ const char *analysis_outage_accuracy_note(analysis_results *results, const char 
 /* The same for a display that leaves out the outages which fluid mode cannot resolve. */
 const char *analysis_resolved_outages_note(analysis_results *results, const char *ids);
 
-/* Is this metric an outage duration that is not well above the time between a node's packets in
- * these runs? It then understates the outages. */
-bool analysis_outage_is_coarse(analysis_results *results, const char *ids, const char *metric);
+/* If the metric is an outage duration that is not well above the time between a node's packets in
+ * these runs, returns that time: the outages may be that much longer. Otherwise returns 0. */
+double analysis_coarse_resolution_s(analysis_results *results, const char *ids, const char *metric);
 
 /* The shortest outage, in seconds, that all these runs resolve. It is 0 unless some measure outages
  * on fluid traffic. */

@@ -91,9 +91,10 @@ static char *cost_text(const analysis_compared *m, guint policy)
     const char *at = strstr(m->row->counted, "%s");
     g_autofree char *rest = strcmp(figure, "1") == 0 ? analysis_compare_singular(at + 2)
                                                      : g_strdup(at + 2);
-    const bool drops_limit = cell->lower_bound && strcmp(rest, " at most") == 0;
+    const bool is_bound = cell->accuracy.lower_bound;
+    const bool drops_limit = is_bound && strcmp(rest, " at most") == 0;
     return g_strdup_printf("%.*s%s%s%s", (int)(at - m->row->counted), m->row->counted,
-                           cell->lower_bound ? "at least " : "", figure, drops_limit ? "" : rest);
+                           is_bound ? "at least " : "", figure, drops_limit ? "" : rest);
 }
 
 static GString *costs(const verdict *v)
@@ -109,16 +110,16 @@ static GString *costs(const verdict *v)
 
 typedef char *(*entry)(const verdict *v, const analysis_compared *m);
 
-/* Lower bounds that agree do not show that the true values do. */
-static bool has_lower_bound(const verdict *v, const analysis_compared *m)
+bool analysis_has_lower_bound(const analysis_compared *m, guint policy)
 {
-    return m->cells[0].lower_bound || m->cells[v->policy].lower_bound;
+    return m->cells[0].accuracy.lower_bound || m->cells[policy].accuracy.lower_bound;
 }
 
+/* Lower bounds that agree do not show that the true values do, so bounds_alike lists them. */
 static char *same(const verdict *v, const analysis_compared *m)
 {
     const analysis_sample *a = &m->pairs[v->policy].a;
-    if (!stands(v, m, ANALYSIS_SAME) || has_lower_bound(v, m))
+    if (!stands(v, m, ANALYSIS_SAME) || analysis_has_lower_bound(m, v->policy))
         return NULL;
     g_autofree char *value = analysis_compare_value(m, a->mean);
     return a->sd == 0 ? g_strdup_printf("%s (%s)", m->words, value) : g_strdup(m->words);
@@ -153,7 +154,7 @@ static char *flattered(const verdict *v, const analysis_compared *m)
 
 static char *verdict_alike(const verdict *v, const analysis_compared *m)
 {
-    if (!stands(v, m, ANALYSIS_SMALL) || has_lower_bound(v, m))
+    if (!stands(v, m, ANALYSIS_SMALL) || analysis_has_lower_bound(m, v->policy))
         return NULL;
     g_autofree char *both = analysis_compare_both(m, v->policy);
     return g_strdup_printf("%s (%s)", m->words, both);
@@ -162,7 +163,7 @@ static char *verdict_alike(const verdict *v, const analysis_compared *m)
 static char *bounds_alike(const verdict *v, const analysis_compared *m)
 {
     bool alike = stands(v, m, ANALYSIS_SMALL) || stands(v, m, ANALYSIS_SAME);
-    return alike && has_lower_bound(v, m) ? with_change(v, m) : NULL;
+    return alike && analysis_has_lower_bound(m, v->policy) ? with_change(v, m) : NULL;
 }
 
 char *analysis_compare_undecided_text(const analysis_comparison *c, const analysis_compared *m,
@@ -170,9 +171,8 @@ char *analysis_compare_undecided_text(const analysis_comparison *c, const analys
 {
     g_autofree char *change = analysis_compare_change(m, policy);
     size_t pairs = analysis_pairs_to_decide_among(m, policy, c->level, open_tests);
-    const bool censored = m->cells[0].lower_bound || m->cells[policy].lower_bound;
     const double trifle = analysis_metric_trifle(m->row, m->pairs[policy].a.mean);
-    const char *small = censored ? "only lower bounds are known"
+    const char *small = analysis_has_lower_bound(m, policy) ? "only lower bounds are known"
         : analysis_print("a difference of up to %s is negligible",
                          analysis_value_text(m->row->unit, trifle));
     const char *needed = analysis_trifling(m, policy) ? small
@@ -180,7 +180,7 @@ char *analysis_compare_undecided_text(const analysis_comparison *c, const analys
         : analysis_print("needs about %zu%creplications", pairs, ANALYSIS_JOINT);
     const bool is_vetoed = m->p_holm[policy] < 1 - c->level && !analysis_differs(c, m, policy) &&
                            !analysis_trifling(m, policy);
-    const char *veto = is_vetoed ? "p is small, but the differences are too skewed" : "";
+    const char *veto = is_vetoed ? "the confidence interval of the difference includes 0" : "";
     if (!*veto && !*needed)
         return g_strdup_printf("%s%s from %s", m->words, where, change);
     return g_strdup_printf("%s%s from %s (%s%s%s)", m->words, where, change, veto,
@@ -416,7 +416,7 @@ void analysis_compare_verdict(const analysis_comparison *c, guint policy, bool b
     put_verdict_list(&v, "Too few values to judge", too_few);
     if (brief)
         return;
-    put_verdict_list(&v, "Undecided, since too many cases never ended", bounds_alike);
+    put_verdict_list(&v, "Undecided, since only lower bounds are known", bounds_alike);
     put_verdict_list(&v, "Negligible difference", verdict_alike);
     put_verdict_list(&v, "Identical in every replication", same);
 }

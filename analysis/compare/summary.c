@@ -11,6 +11,7 @@
 #include "analysis/base/defaults.h"
 #include "analysis/base/distribution.h"
 #include "analysis/compare/compare.h"
+#include "analysis/base/grid.h"
 #include "analysis/base/losses.h"
 #include "analysis/base/idle_failure.h"
 #include "analysis/base/outage_mix.h"
@@ -24,6 +25,7 @@ enum {
     LABEL = 29,             /* width of the first column */
     COLUMN = 17,            /* least width of the others */
     MAX_COLUMN = 24,
+    FITTING = (WIDTH - LABEL) / COLUMN,     /* policies that fit side by side */
     BAR = 8,
     MAX_AGENTS = 16,        /* agents that are shown one by one */
     MAX_BRIEF_AGENTS = 8
@@ -39,9 +41,10 @@ typedef struct row {
 /* The short form. It omits the rows that a run has no values for. */
 static const row brief_rows[] = {
     {"download_time_mean", false}, {"download_time_p99", false}, {"downloads_unfinished", false},
-    {"loss_ratio", true}, {"delay_mean", true}, {"delay_p99", true}, {"peak_queue_packets", true},
+    {"loss_ratio", true}, {"never_served_nodes", false}, {"failure_outage_mean", false},
+    {"delay_mean", true}, {"delay_p99", true}, {"peak_queue_packets", true},
     {"overloaded_seconds", true}, {"jain_load", true}, {"moves", true}, {"warm_up_moves", false},
-    {"moves_failed", false}, {"failure_outage_mean", false}, {"never_served_nodes", false},
+    {"moves_failed", false},
 };
 
 /* For runs with downloads. */
@@ -151,19 +154,43 @@ static const char *cell_text(const table *t, const analysis_metric_row *as,
     return analysis_print("%s", text);
 }
 
-/* Mark a lower bound, and a mean of only some runs, whose number then replaces the spread. */
+/* A mean outage may rest on very few outages, for whose number the short form has no row. */
+static bool has_count(const table *t, const analysis_metric_row *m)
+{
+    return t->style->brief && g_strcmp0(m->name, "failure_outage_mean") == 0;
+}
+
+/* " [2]": the outages per run, in place of the spread of their mean duration; or "". */
+static const char *outage_count_text(const table *t, const analysis_runs *runs,
+                                     const analysis_metric_row *m)
+{
+    if (!has_count(t, m))
+        return "";
+    const analysis_sample outages = analysis_metric(t->results, runs, "failure_outages");
+    return outages.n > 0 ? analysis_print(" [%s]", analysis_format_count(outages.mean)) : "";
+}
+
+/* Marks a lower bound, and a mean of only some runs, whose number then replaces the spread. Output
+ * for scripts keeps the number of an outage that fluid mode does not resolve. */
 static const char *marked_cell_text(const table *t, const analysis_runs *runs,
                                     const analysis_metric_row *as, const analysis_sample *v)
 {
     const char *some = as->name ? analysis_runs_mark(v->n, runs->run_ids->len) : "";
-    bool bound = v->n > 0 && analysis_runs_give_lower_bound(t->results, runs, as);
-    const double below_s = t->style->brief && v->n > 0 && !bound
-        ? analysis_unresolved_below_s(t->results, runs->ids, as, v->mean) : 0;
-    if (below_s > 0)
-        return analysis_unresolved_text(below_s);
-    return analysis_print("%s%s%s", bound ? analysis_bound_mark(t->style) : "",
-                          *some ? analysis_value_text(as->unit, v->mean) : cell_text(t, as, v),
-                          some);
+    const analysis_accuracy accuracy = analysis_runs_accuracy(t->results, runs, as);
+    if (accuracy.unresolved_below_s > 0 && t->style->brief)
+        return analysis_unresolved_text(accuracy.unresolved_below_s);
+    const char *outages = outage_count_text(t, runs, as);
+    return analysis_print("%s%s%s%s", accuracy.lower_bound ? analysis_bound_mark(t->style) : "",
+                          v->n > 0 && (*some || *outages) ? analysis_value_text(as->unit, v->mean)
+                                                          : cell_text(t, as, v), some, outages);
+}
+
+static const char *row_label_of(const table *t, const analysis_metric_row *m)
+{
+    /* Scripts expect the shorter label, and the heading of the section says what settles. */
+    if (strcmp(m->name, "settling_time") == 0)
+        return "settling time";
+    return analysis_print("%s%s", analysis_metric_label(m), has_count(t, m) ? " [count]" : "");
 }
 
 /* ---- the best of a row -------------------------------------------------------------------- */
@@ -207,7 +234,7 @@ static double best_value_of(const table *t, const analysis_metric_row *m)
         double score = m->best != 0 ? -fabs(value.mean - m->best) : value.mean * m->better;
         if (score > highest) {
             best = value.mean;
-            is_bound = analysis_runs_give_lower_bound(t->results, t->columns[i], m);
+            is_bound = analysis_runs_understate(t->results, t->columns[i], m);
         }
         highest = MAX(highest, score);
         lowest = MIN(lowest, score);
@@ -243,11 +270,8 @@ static bool put_metric_row(table *t, const analysis_metric_row *m, bool always)
         values[i] = analysis_metric(t->results, t->columns[i], m->name);
         any = any || (values[i].n > 0 && values[i].mean != 0);
     }
-    /* Scripts expect the shorter label, and the heading of the section says what settles. */
-    const char *words = strcmp(m->name, "settling_time") == 0 ? "settling time"
-                                                              : analysis_metric_label(m);
     const char *label = m->of_class ? analysis_print("    %s", m->of_class)
-                                    : analysis_print("  %s", words);
+                                    : analysis_print("  %s", row_label_of(t, m));
     if (any || (always && (m->scales || !t->is_sample)))
         put_summary_row(t, label, m, best_value_of(t->whole, m), values);
     return any;
@@ -413,10 +437,16 @@ static const char *main_cause_text(const table *t, const analysis_runs *runs)
                           analysis_time_share_text(most / all));
 }
 
-static void put_main_causes(table *t)
+static const char *warm_up_heading(const table *t)
 {
     const int64_t first_run = g_array_index(t->columns[0]->run_ids, int64_t, 0);
-    const char *when = analysis_warm_up_s(t->results, first_run) > 0 ? " after the warm-up" : "";
+    const double warm_up_s = analysis_warm_up_s(t->results, first_run);
+    return warm_up_s > 0 ? analysis_print("After a warm-up of %g s", warm_up_s) : "";
+}
+
+static void put_main_causes(table *t)
+{
+    const char *when = *warm_up_heading(t) ? " after the warm-up" : "";
     bool any = false;
     for (guint i = 0; i < t->n; i++) {
         const char *text = main_cause_text(t, t->columns[i]);
@@ -446,23 +476,17 @@ static void put_summary_columns(table *t, const char *label)
 
 static void put_brief_table(table *t)
 {
-    const int64_t first_run = g_array_index(t->columns[0]->run_ids, int64_t, 0);
-    const double warm_up_s = analysis_warm_up_s(t->results, first_run);
-    put_summary_columns(t, warm_up_s > 0 ? analysis_print("After a warm-up of %g s", warm_up_s)
-                                         : "");
+    put_summary_columns(t, warm_up_heading(t));
     for (size_t k = 0; k < G_N_ELEMENTS(brief_rows); k++)
         put_metric_row(t, analysis_metric_row_find(brief_rows[k].metric), brief_rows[k].always);
 }
 
-/* If the policies are split over several tables, each table of agents repeats their names. */
 static void put_brief_agents(table *t)
 {
     g_autoptr(GPtrArray) tables = analysis_load_table(t->results, t->columns, t->n,
                                                       MAX_BRIEF_AGENTS);
     ANALYSIS_EACH(const analysis_agent_table, agents, tables) {
         put_heading(t, agents->heading);
-        if (t->n < t->whole->n)
-            put_summary_columns(t, "");
         ANALYSIS_EACH_IN(const analysis_table_row, line, agents->rows)
             put_agent_row(t, line, true);
     }
@@ -610,26 +634,74 @@ static void put_deviation(const GPtrArray *groups, const analysis_style *style, 
 }
 
 /* Calls `put` for as many columns at a time as fit the width. */
-static void put_in_parts(const table *whole, void (*put)(table *t), const char *between)
+static void put_in_parts(const table *whole, void (*put)(table *t))
 {
-    const guint fit = (WIDTH - LABEL) / COLUMN;
-    for (guint i = 0; i < whole->n; i += fit) {
-        const guint n = MIN(fit, whole->n - i);
+    for (guint i = 0; i < whole->n; i += FITTING) {
+        const guint n = MIN(FITTING, whole->n - i);
         g_autofree char *ids = join_ids(whole->columns + i, n);
         table t = {.results = whole->results, .style = whole->style, .columns = whole->columns + i,
                    .n = n, .width = MIN(MAX_COLUMN, (WIDTH - LABEL) / (int)n), .ids = ids,
                    .is_sample = analysis_scale_of(whole->results, ids) > 1, .whole = whole,
                    .out = whole->out};
-        g_string_append(t.out, i ? between : "");
+        g_string_append(t.out, i ? "\n" : "");
         put(&t);
     }
 }
 
-/* The metrics of all policies come first, so that the first screen has them. */
+static void add_metric_column(const table *t, const row *of, analysis_grid *grid)
+{
+    const analysis_metric_row *m = analysis_metric_row_find(of->metric);
+    g_autofree const char **cells = g_new(const char *, t->n);
+    bool is_shown = of->always && (m->scales || !t->is_sample);
+    for (guint i = 0; i < t->n; i++) {
+        const analysis_sample value = analysis_metric(t->results, t->columns[i], m->name);
+        is_shown = is_shown || (value.n > 0 && value.mean != 0);
+        cells[i] = marked_cell_text(t, t->columns[i], m, &value);
+    }
+    if (is_shown)
+        analysis_grid_add(grid, row_label_of(t, m), cells);
+}
+
+static void add_load_column(const table *t, const analysis_table_row *line, analysis_grid *grid)
+{
+    g_autofree const char **cells = g_new(const char *, t->n);
+    for (guint i = 0; i < t->n; i++)
+        cells[i] = cell_text(t, &line->as, &line->cells[i]);
+    const bool is_load = line->as.name != NULL;
+    analysis_grid_add(grid, analysis_print("%s%s", is_load ? "mean load: " : "", line->label),
+                      cells);
+}
+
+/* With a row for each policy, the first screen still has the main results of all of them. */
+static void put_policies_as_rows(const table *t)
+{
+    g_autofree const char **policies = g_new(const char *, t->n);
+    for (guint i = 0; i < t->n; i++)
+        policies[i] = t->columns[i]->policy;
+    g_autoptr(analysis_grid) grid = analysis_grid_new(policies, t->n);
+    for (size_t k = 0; k < G_N_ELEMENTS(brief_rows); k++)
+        add_metric_column(t, &brief_rows[k], grid);
+    g_autoptr(GPtrArray) tables = analysis_extreme_loads(t->results, t->columns, t->n);
+    ANALYSIS_EACH(const analysis_agent_table, agents, tables)
+        ANALYSIS_EACH_IN(const analysis_table_row, line, agents->rows)
+            add_load_column(t, line, grid);
+    if (*warm_up_heading(t))
+        g_string_append_printf(t->out, "%s\n", warm_up_heading(t));
+    analysis_grid_print(grid, t->out);
+}
+
+static void put_brief_columns(table *t)
+{
+    put_brief_table(t);
+    put_brief_agents(t);
+}
+
 static void put_brief_tables(table *whole)
 {
-    put_in_parts(whole, put_brief_table, "\n");
-    put_in_parts(whole, put_brief_agents, "");
+    if (whole->n > FITTING)
+        put_policies_as_rows(whole);
+    else
+        put_in_parts(whole, put_brief_columns);
     put_main_causes(whole);
 }
 
@@ -646,7 +718,7 @@ static void put_failure_remarks(const table *t)
         if (idle)
             analysis_format_wrap(t->out, analysis_print("%s.", idle));
     }
-    if (!t->style->brief && analysis_scale_of(t->results, t->ids) <= 1 && analysis_any(t->results,
+    if (!t->style->brief && !t->is_sample && analysis_any(t->results,
             "SELECT 1 FROM failure WHERE run_id IN (%s) GROUP BY run_id HAVING count(*) > 1",
             t->ids))
         analysis_format_wrap(t->out, "Nodes hit by failures, and nodes without loss, count once "
@@ -682,6 +754,18 @@ static void put_signalling_remark(const table *t)
                                      "queues.");
 }
 
+/* Names the breakdowns that the short form omits, as a continuation of its last sentence. */
+static const char *breakdown_words(analysis_results *r, const char *ids)
+{
+    const bool classes = analysis_any(r, "SELECT 1 FROM run_param WHERE run_id IN (%s)"
+                                         " AND key GLOB 'nodes *'", ids);
+    const bool sites = analysis_any(r, "SELECT 1 FROM run_param WHERE run_id IN (%s)"
+                                       " AND key GLOB 'site *'", ids);
+    if (classes)
+        return sites ? ", also by class and site" : ", also by class";
+    return sites ? ", also by site" : "";
+}
+
 static void summarise_text(analysis_results *r, const GPtrArray *groups,
                            const analysis_style *style, GString *out)
 {
@@ -690,13 +774,13 @@ static void summarise_text(analysis_results *r, const GPtrArray *groups,
     put_summary_title(r, style, ids, columns[0]->scenario, out);
     put_deviation(groups, style, out);
     table whole = {.results = r, .style = style, .columns = columns, .n = groups->len, .ids = ids,
-                   .out = out};
+                   .is_sample = analysis_scale_of(r, ids) > 1, .out = out};
     bool any = analysis_any(r, "SELECT 1 FROM run WHERE status = 'complete' AND run_id IN (%s)",
                             ids);
     if (any && style->brief)
         put_brief_tables(&whole);
     else if (any)
-        put_in_parts(&whole, put_summary_table, "\n");
+        put_in_parts(&whole, put_summary_table);
     analysis_marks_legend(out->str, out);
     put_failure_remarks(&whole);
     put_signalling_remark(&whole);
@@ -706,8 +790,8 @@ static void summarise_text(analysis_results *r, const GPtrArray *groups,
     put_incomplete(r, ids, out);
     put_summary_notes(r, ids, style, out);
     if (style->brief)
-        g_string_append_printf(out, "Results: %s, run_id %s. --details prints more.\n", r->path,
-                               ids);
+        analysis_format_wrap(out, analysis_print("Results: %s, run_id %s. --details prints more%s.",
+                                                 r->path, ids, breakdown_words(r, ids)));
     else
         g_string_append_printf(out, "\nResults: %s, run_id %s\n", r->path, ids);
 }

@@ -238,7 +238,8 @@ static void add_mode_assumption(const capacity_answer *a, const capacity_try *an
     const capacity_method *method = a->question->method;
     if (label)
         g_ptr_array_add(lines, g_strdup_printf("Simulated in %s. %s", label,
-            method->is_beyond_packets ? "`mip6sim compare --check-fluid` tests that at lower rates."
+            method->is_beyond_packets ? "`mip6sim compare SCENARIO --policies A,B --check-fluid` "
+                                        "tests that at lower rates."
                                       : "--step confirms the answer packet-level."));
     for (guint i = 0; method->rough_steps && i < a->policies->len; i++)
         g_ptr_array_add(lines, both_modes_text(a->question, a->rough->policies->pdata[i],
