@@ -21,8 +21,8 @@ static direction direction_of(const verdict *v, const analysis_compared *m)
     return m->distances ? TO_TARGET : m->pairs[v->policy].difference.mean > 0 ? UP : DOWN;
 }
 
-/* Is this a count that the baseline lacks, such as moves? Then the verdict has the number, not a
- * change. */
+/* Is this a count, such as reassignments, that is always 0 under the baseline? The verdict then
+ * gives it as a cost instead of a change. */
 static bool is_count(const analysis_compared *m)
 {
     const analysis_sample *a = &m->cells[0].sample;

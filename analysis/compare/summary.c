@@ -8,15 +8,11 @@
 
 #include "analysis/base/agent_tables.h"
 #include "analysis/base/clock.h"
-#include "analysis/base/defaults.h"
 #include "analysis/base/distribution.h"
 #include "analysis/compare/compare.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/losses.h"
-#include "analysis/base/idle_failure.h"
-#include "analysis/base/outage_mix.h"
 #include "analysis/base/omitted.h"
-#include "analysis/base/probes.h"
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
 
@@ -38,7 +34,7 @@ typedef struct row {
     bool always;            /* show the row even if all values are 0 */
 } row;
 
-/* The short form. It omits the rows that a run has no values for. */
+/* The rows of the short form. */
 static const row brief_rows[] = {
     {"download_time_mean", false}, {"download_time_p99", false}, {"downloads_unfinished", false},
     {"loss_ratio", true}, {"never_served_nodes", false}, {"failure_outage_mean", false},
@@ -78,7 +74,7 @@ static const row move_rows[] = {
     {"mn_unfilled_lists", false}, {"registered_at_end", true}, {"unbound_at_end", false},
 };
 
-/* What a sample of the sessions has of move_rows. */
+/* The rows of move_rows that a run with a sample of the sessions still has. */
 static const row site_rows[] = {
     {"far_traffic", true}, {"backhaul_rate", true}, {"backhaul_load", false}};
 
@@ -127,7 +123,7 @@ static const char *summary_paint(const table *t, const char *code)
     return t->style->colour ? code : "";
 }
 
-/* on, off: escape sequences around the text, or "". */
+/* `on` and `off` are the escape sequences around the text, or "". They take no room. */
 static void put_right(GString *out, const char *text, int width, const char *on, const char *off)
 {
     int pad = width - (int)g_utf8_strlen(text, -1);
@@ -195,7 +191,7 @@ static const char *row_label_of(const table *t, const analysis_metric_row *m)
 
 /* ---- the best of a row -------------------------------------------------------------------- */
 
-/* This column's share of lost packets, minus the smallest share of all columns. */
+/* Returns this column's loss ratio minus the smallest of all columns. */
 static double more_loss(const table *t, guint column)
 {
     double least = 1, own = 0;
@@ -207,7 +203,8 @@ static double more_loss(const table *t, guint column)
     return own - least;
 }
 
-/* Does a good value count? Like analysis_flattered, but without a test. */
+/* May a good value of this column be highlighted? It may not if it is due to lost packets or to
+ * omitted cases. This is the rule of analysis_flattered, without a significance test. */
 static bool has_merit(const table *t, guint column, const analysis_metric_row *m)
 {
     bool cost = m->role == ANALYSIS_COST;
@@ -295,7 +292,7 @@ static void put_summary_rows(table *t, const row *rows, size_t n)
     }
 }
 
-/* Append a section if its first metric has a value. */
+/* Appends a section if its first metric has a value. */
 static void put_part(table *t, const char *heading, const row *rows, size_t n)
 {
     bool any = false;
@@ -336,7 +333,7 @@ static void put_utilisation(table *t, const analysis_sample *share)
               over ? summary_paint(t, "\033[0m") : "");
 }
 
-/* bars: draw utilisation as bars. */
+/* With `bars`, a utilisation is drawn as a bar. */
 static void put_agent_row(table *t, const analysis_table_row *line, bool bars)
 {
     const char *indent = line->nested ? "    " : "  ";
@@ -367,7 +364,7 @@ static void put_agents(table *t)
     }
 }
 
-/* ---- kinds -------------------------------------------------------------------------------- */
+/* ---- packets ------------------------------------------------------------------------------ */
 
 static void put_summary_kinds(table *t, const char *heading, const char *from, const char *column,
                               const char *unit, guint most)
@@ -571,54 +568,7 @@ static void put_summary_title(analysis_results *r, const analysis_style *style, 
                            style->brief ? "" : "\n");
 }
 
-static void put_incomplete(analysis_results *r, const char *ids, GString *out)
-{
-    g_autofree char *text = analysis_text(r,
-        "SELECT group_concat(printf('run %%d (%%s): %%s at %%s', run_id, policy, status,"
-        " moment(run_id, coalesce(simulated_ns, 0), 3)), char(10)) FROM run WHERE run_id IN (%s)"
-        " AND status <> 'complete'", ids);
-    if (text)
-        g_string_append_printf(out, "%s%s\n", g_str_has_suffix(out->str, "\n\n") ? "" : "\n", text);
-}
-
-/* Does `note` end with the text `told`, which the reader has seen? Only the end is compared,
- * because a note may begin with the policies that it applies to. */
-static gboolean is_end_of_note(gpointer told, gpointer unused, gpointer note)
-{
-    (void)unused;
-    return g_str_has_suffix(note, told);
-}
-
-/* Only the short form wraps notes, since scripts expect each on one line. */
-static void put_summary_notes(analysis_results *r, const char *ids, const analysis_style *style,
-                              GString *out)
-{
-    enum { MAX_NOTES = 12 };
-    g_autoptr(GPtrArray) notes = analysis_notes(r, ids);
-    for (guint i = notes->len; style->told && i-- > 0;)
-        if (g_hash_table_find(style->told, is_end_of_note, g_ptr_array_index(notes, i)))
-            g_ptr_array_remove_index(notes, i);
-    const char *coarse = style->brief ? analysis_outage_accuracy_note(r, ids) : NULL;
-    if (coarse)
-        g_ptr_array_insert(notes, 0, g_strdup_printf("%c%s", g_ascii_tolower(*coarse), coarse + 1));
-    const char *changed = analysis_changed_defaults_note(r, ids);
-    if (changed)
-        g_ptr_array_add(notes, g_strdup_printf("%c%s", g_ascii_tolower(*changed), changed + 1));
-    if (notes->len > 0 || style->brief)
-        g_string_append(out, "\n");
-    for (guint i = 0; i < notes->len && i < MAX_NOTES; i++) {
-        const char *line = analysis_note_line(g_ptr_array_index(notes, i));
-        if (style->brief)
-            analysis_format_wrap(out, line);
-        else
-            g_string_append_printf(out, "%s\n", line);
-    }
-    if (notes->len > MAX_NOTES)
-        g_string_append_printf(out, "note: ... and %u more (table note)\n",
-                               notes->len - MAX_NOTES);
-}
-
-/* Explain the number that follows a mean. */
+/* Explains the number that follows a mean. */
 static void put_deviation(const GPtrArray *groups, const analysis_style *style, GString *out)
 {
     size_t most = 0, enough = analysis_fewest_runs(LEVEL);
@@ -705,67 +655,6 @@ static void put_brief_tables(table *whole)
     put_main_causes(whole);
 }
 
-/* Says which values are estimates, under which policies a failure met an idle agent, and whether
- * the mean outages can be compared. */
-static void put_failure_remarks(const table *t)
-{
-    const char *estimates = analysis_estimate_note(t->results, t->ids);
-    if (estimates && !t->style->brief)
-        analysis_format_wrap(t->out, analysis_print("%s.", estimates));
-    for (guint i = 0; i < t->n; i++) {
-        const analysis_runs *runs = t->columns[i];
-        const char *idle = analysis_idle_failure_note(t->results, runs->ids, runs->policy);
-        if (idle)
-            analysis_format_wrap(t->out, analysis_print("%s.", idle));
-    }
-    if (!t->style->brief && !t->is_sample && analysis_any(t->results,
-            "SELECT 1 FROM failure WHERE run_id IN (%s) GROUP BY run_id HAVING count(*) > 1",
-            t->ids))
-        analysis_format_wrap(t->out, "Nodes hit by failures, and nodes without loss, count once "
-                                     "for each failure.");
-    for (guint i = 1; i < t->n; i++) {
-        const analysis_runs *first = t->columns[0], *other = t->columns[i];
-        const char *mixed = analysis_outage_mix_reason(t->results, first->ids, other->ids);
-        if (!mixed)
-            continue;
-        analysis_format_wrap(t->out, analysis_print("The mean outages of %s and %s do not show "
-            "which recovers faster, since %s.", first->policy, other->policy, mixed));
-        break;
-    }
-    const char *coarse = analysis_outage_accuracy_note(t->results, t->ids);
-    if (coarse && !t->style->brief)     /* the short form has it among its notes */
-        analysis_format_wrap(t->out, analysis_print("%s.", coarse));
-}
-
-/* Load excludes signalling, so queues can overflow although no agent is overloaded. Without this
- * remark, that would look like a contradiction. */
-static void put_signalling_remark(const table *t)
-{
-    static const double NOTICEABLE = 0.01;      /* of the packets sent */
-    if (analysis_has_table(t->results, "measured_loss") &&
-        analysis_has_much_signalling(t->results, t->ids) && analysis_any(t->results,
-            "SELECT 1 FROM metric sent JOIN metric calm USING (run_id) WHERE run_id IN (%s)"
-            " AND sent.name = 'sent_packets' AND calm.name = 'overloaded_seconds'"
-            " AND calm.value = 0 AND sent.node_id IS NULL AND calm.node_id IS NULL"
-            " AND sent.value * %g <"
-            " (SELECT total(packets) FROM measured_loss l WHERE l.run_id = sent.run_id"
-            "  AND cause = 'queue-full')", t->ids, NOTICEABLE))
-        analysis_format_wrap(t->out, "Load and overload exclude signalling, which also fills the "
-                                     "queues.");
-}
-
-/* Names the breakdowns that the short form omits, as a continuation of its last sentence. */
-static const char *breakdown_words(analysis_results *r, const char *ids)
-{
-    const bool classes = analysis_any(r, "SELECT 1 FROM run_param WHERE run_id IN (%s)"
-                                         " AND key GLOB 'nodes *'", ids);
-    const bool sites = analysis_any(r, "SELECT 1 FROM run_param WHERE run_id IN (%s)"
-                                       " AND key GLOB 'site *'", ids);
-    if (classes)
-        return sites ? ", also by class and site" : ", also by class";
-    return sites ? ", also by site" : "";
-}
-
 static void summarise_text(analysis_results *r, const GPtrArray *groups,
                            const analysis_style *style, GString *out)
 {
@@ -782,18 +671,7 @@ static void summarise_text(analysis_results *r, const GPtrArray *groups,
     else if (any)
         put_in_parts(&whole, put_summary_table);
     analysis_marks_legend(out->str, out);
-    put_failure_remarks(&whole);
-    put_signalling_remark(&whole);
-    const char *probes = style->brief ? NULL : analysis_probe_note(r, ids);
-    if (probes)
-        g_string_append_printf(out, "%s.\n", probes);
-    put_incomplete(r, ids, out);
-    put_summary_notes(r, ids, style, out);
-    if (style->brief)
-        analysis_format_wrap(out, analysis_print("Results: %s, run_id %s. --details prints more%s.",
-                                                 r->path, ids, breakdown_words(r, ids)));
-    else
-        g_string_append_printf(out, "\nResults: %s, run_id %s\n", r->path, ids);
+    analysis_summary_remarks(r, groups, ids, style, out);
 }
 
 char *analysis_summary(const char *path, const int64_t *run_ids, size_t n,
