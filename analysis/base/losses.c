@@ -137,6 +137,8 @@ guint analysis_runs_with_full_queue(analysis_results *r, const char *ids)
         " LEFT JOIN run_param common ON common.run_id = n.run_id"
         "  AND common.key = 'home-agents.queue-limit'"
         " WHERE n.run_id IN (%s) AND n.kind = 'home-agent'"
+        "  AND coalesce(peak.value >= (SELECT value FROM metric WHERE run_id = n.run_id"
+        "   AND node_id IS NULL AND name = 'peak_queue_packets'), 1)"
         "  AND (peak.value >= nullif(CAST(coalesce(nullif(own.value, 'default'),"
         "   nullif(of_site.value, 'default'), common.value) AS REAL), 0)"
         "   OR (n.run_id, n.node_id) IN (SELECT run_id, node_id FROM loss l"

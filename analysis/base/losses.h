@@ -30,7 +30,8 @@ analysis_sample analysis_loss_value(analysis_results *results, const analysis_ru
 double analysis_loss_share(analysis_results *results, const char *ids, const char *condition);
 /* Write the members `cause` and `words` of a JSON object. */
 void analysis_loss_json(const analysis_loss *line, GString *out);
-/* Counts the runs in which an agent's queue was full after the warm-up. */
+/* Counts the runs whose longest queue after the warm-up was full, so that their peak queue is only
+ * a limit. Another agent's smaller buffer may have overflowed in the other runs, too. */
 guint analysis_runs_with_full_queue(analysis_results *r, const char *ids);
 
 /* A cause of loss, as `mip6sim help losses` explains it. */

@@ -2,8 +2,7 @@
 
 #include "analysis/base/quantity.h"
 
-#include <glib.h>
-#include <string.h>
+#include <stddef.h>
 
 #include "sim/units/quantity.h"
 
@@ -25,26 +24,4 @@ bool analysis_quantity(const char *text, double *value, const char **unit)
     *value = given ? number * (sim_unit_size(given) / sim_unit_size(wanted)) : number;
     *unit = given ? wanted->symbol : "";
     return true;
-}
-
-const char *analysis_key_title(const char *key)
-{
-    static const struct { const char *key, *words; } usual[] = {
-        {"traffic.load", "offered load"}, {"traffic.node-rate", "rate per node"},
-        {"home-agents.count", "number of home agents"},
-        {"home-agents.capacity", "capacity per agent"},
-        {"home-agents.queue-limit", "queue limit per agent"},
-        {"mobile-nodes.count", "number of mobile nodes"},
-        {"mobile-nodes.lifetime", "binding lifetime"},
-    };
-    for (size_t i = 0; i < G_N_ELEMENTS(usual); i++)
-        if (strcmp(key, usual[i].key) == 0)
-            return usual[i].words;
-    return key;
-}
-
-char *analysis_key_words(const char *key)
-{
-    const char *title = analysis_key_title(key);
-    return title == key ? g_strdelimit(g_strdup(key), ".-", ' ') : g_strdup(title);
 }

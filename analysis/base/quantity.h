@@ -1,4 +1,4 @@
-/* Reads values of scenario keys, and names keys for readers.
+/* Reads values of scenario keys.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -8,8 +8,3 @@
 /* Parse a value of a scenario file, such as "10 Mbit/s". *unit: the unit to which *value was
  * converted, "" if there is none. False if the text is no number with a known unit. */
 bool analysis_quantity(const char *text, double *value, const char **unit);
-
-/* Name of a scenario key for sentences: "offered load" for "traffic.load", or else `key` itself. */
-const char *analysis_key_title(const char *key);
-/* Name of a scenario key for axes and tables: "offered load" for "traffic.load". g_free. */
-char *analysis_key_words(const char *key);

@@ -6,7 +6,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/quantity.h"
+#include "analysis/base/key_title.h"
 
 /* ---- reading -------------------------------------------------------------------------------- */
 
@@ -95,9 +95,8 @@ static gboolean spell_requirement(const GMatchInfo *match, GString *out, gpointe
     return FALSE;
 }
 
-static char *question_in_words(const char *question, const char *key)
+static char *question_in_words(const char *question, const char *key, const char *title)
 {
-    const char *title = analysis_key_title(key);
     g_autoptr(GString) text = g_string_new(question);
     g_autoptr(GRegex) requirement = g_regex_new("([\\w@-]+) *([<>]=?) *", 0, 0, NULL);
     if (*key)
@@ -111,7 +110,9 @@ char *analysis_plan_question(analysis_results *results)
 {
     g_autofree char *key = analysis_plan_text(results, "key");
     g_autofree char *question = analysis_plan_text(results, "question");
-    return question_in_words(question, key);
+    g_autoptr(GArray) runs = planned_runs(results, "1");
+    g_autofree char *ids = analysis_ids(runs);
+    return question_in_words(question, key, analysis_key_title(results, ids, key));
 }
 
 /* Append the texts whose part is in an SQL list, such as "'answer', 'detail'". */

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/key_title.h"
 #include "analysis/base/quantity.h"
 #include "analysis/figures/plot_draw.h"
 #include "analysis/report/report_plan.h"
@@ -201,7 +202,7 @@ static void draw_plan(analysis_plot *p)
 {
     g_autofree char *key = analysis_plan_text(p->results, "key");
     g_autofree char *text = analysis_plan_text(p->results, "requirement");
-    g_autofree char *words = analysis_key_words(key);
+    g_autofree char *words = analysis_key_words(p->results, p->ids, key);
     g_autoptr(GArray) points = analysis_plan_points(p->results);
     g_autoptr(GPtrArray) policies = g_ptr_array_new(), values = g_ptr_array_new();
     analysis_requirement *requirement = analysis_requirement_parse(text, NULL);

@@ -169,8 +169,8 @@ const char *sim_hint_key_substitute(const char *key)
         {"aqm|qdisc|red|codel|scheduler|(queue-?)?disc(ipline)?|queue-?(type|policy|model)",
          "queues are first-in first-out and drop at the tail; `queue-limit` sets their size"},
         {"failure|crash(es)?",
-         "an agent fails with `fail = 30 s` in its own section, such as [home-agent ha0]; `failure` "
-         "there selects the kind of failure"},
+         "an agent fails with `fail = 30 s` in its own section, such as [home-agent ha0]; "
+         "`failure` there selects the kind of failure"},
         {"mtbf|mttf|mttr|failure-?(rate|probability)",
          "failures are not random: give their times, as `fail = 30 s` and `recover = 60 s` in "
          "[home-agent ha0]"},
