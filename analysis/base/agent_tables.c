@@ -252,7 +252,7 @@ static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
     if (has_absences(v) && !brief)
         add_time_row(rows, "time any is out of service", false, incomplete, v->n);
     if (any_unserved)
-        add_time_row(rows, "lost for lack of an agent", false, unserved, v->n);
+        add_time_row(rows, "lost, not counted as load", false, unserved, v->n);
 }
 
 /* ---- tables ------------------------------------------------------------------------------- */

@@ -22,8 +22,8 @@ typedef struct analysis_agent_table {
 
 /* The analysis_agent_tables of n groups of runs, freed with the array. A table with more than
  * most_agents agents keeps those with the highest values, and says so.
- * splits_ranks: average the ranks separately over the time with and without absent agents. Scripts
- * that read the output of `run` expect one row for each rank, so it only gets additional rows. */
+ * If splits_ranks is true, each rank gets one row for the time with all agents, and one for the
+ * time with some absent. `run` passes false, because scripts expect one row for each rank. */
 GPtrArray *analysis_agent_tables(analysis_results *results, analysis_runs *const *columns, guint n,
                                  guint most_agents, bool splits_ranks);
 /* The short form: one table, with every rank of a few equal agents that are always in service, and

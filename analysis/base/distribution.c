@@ -310,6 +310,8 @@ static bool add_windows(collector *c, const GPtrArray *agents, double warm_up_s)
     const analysis_window *w = &g_array_index(windows, analysis_window, 0);
     for (guint slid = 0; w->last + slid < clock->samples->len; slid++) {
         const double to_s = sample_at(clock, w->last + slid)->t_s;
+        /* A window that spans a change of service mixes two states. It is skipped unless it is one
+         * of the non-overlapping windows that make up the mean. */
         if (slid % (w->last - w->first) != 0 &&
             next_change_s(agents, sample_at(clock, w->first + slid)->t_s, to_s) < to_s)
             continue;

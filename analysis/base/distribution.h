@@ -37,12 +37,12 @@ typedef enum analysis_service_period {
 typedef struct analysis_rank {
     analysis_sample values[ANALYSIS_N_RANKED];      /* one value for each run */
     /* The 5th and 95th percentile of the load, or NAN. They are taken over windows that begin at
-     * every sample, so that a peak which straddles two windows is not missed. Those in
-     * which an agent enters or leaves service count only if the mean has them, too. */
+     * every sample, so that a peak which straddles two windows is not missed. Windows in which an
+     * agent enters or leaves service are skipped, except for those that make up the mean. */
     double low, high;
     double in_service;          /* share of the period in which an agent filled it */
-    /* A run measured overload in the period for at least as many agents of the pool at once as it
-     * takes to reach this rank. */
+    /* True for the k-th rank if some run had at least k agents of the pool overloaded at once in
+     * this period. */
     bool overloaded;
 } analysis_rank;
 

@@ -243,8 +243,8 @@ static double stored_mean(const void *of, const char *name)
     return s.n > 0 ? s.mean : NAN;
 }
 
-bool analysis_runs_give_lower_bound(analysis_results *results, const analysis_runs *runs,
-                                    const analysis_metric_row *row)
+bool analysis_runs_are_censored(analysis_results *results, const analysis_runs *runs,
+                                const analysis_metric_row *row)
 {
     const stored_runs stored = {results, runs};
     return is_censored(results, runs->ids, row, &(analysis_means){stored_mean, &stored});

@@ -32,8 +32,8 @@ analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *ru
 analysis_accuracy analysis_runs_accuracy(analysis_results *results, const analysis_runs *runs,
                                          const analysis_metric_row *row);
 /* Returns only its member `censored`. */
-bool analysis_runs_give_lower_bound(analysis_results *results, const analysis_runs *runs,
-                                    const analysis_metric_row *row);
+bool analysis_runs_are_censored(analysis_results *results, const analysis_runs *runs,
+                                const analysis_metric_row *row);
 /* Returns only its member `lower_bound`. */
 bool analysis_runs_understate(analysis_results *results, const analysis_runs *runs,
                               const analysis_metric_row *row);

@@ -171,10 +171,7 @@ char *analysis_compare_undecided_text(const analysis_comparison *c, const analys
 {
     g_autofree char *change = analysis_compare_change(m, policy);
     size_t pairs = analysis_pairs_to_decide_among(m, policy, c->level, open_tests);
-    const double trifle = analysis_metric_trifle(m->row, m->pairs[policy].a.mean);
-    const char *small = analysis_has_lower_bound(m, policy) ? "only lower bounds are known"
-        : analysis_print("a difference of up to %s is negligible",
-                         analysis_value_text(m->row->unit, trifle));
+    const char *small = analysis_has_lower_bound(m, policy) ? "only lower bounds are known" : "";
     const char *needed = analysis_trifling(m, policy) ? small
         : m->pairs[policy].n < ANALYSIS_PILOT_PAIRS || pairs == 0 ? ""
         : analysis_print("needs about %zu%creplications", pairs, ANALYSIS_JOINT);

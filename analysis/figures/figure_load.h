@@ -6,7 +6,7 @@
 #include "analysis/base/distribution.h"
 #include "analysis/figures/plot_draw.h"
 
-enum { LINE = ANALYSIS_LINE, PANEL_GAP = 22 };      /* in pixels */
+enum { LINE = ANALYSIS_LINE, LOAD_GAP = 22 };      /* in pixels */
 #define POOL_GAP 0.8                    /* between pools, in widths of a bar */
 
 typedef struct load_panel {

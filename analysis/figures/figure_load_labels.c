@@ -63,7 +63,7 @@ static double crowded_width(const analysis_plot *p, const load_figure *f, const 
                             bool sites)
 {
     g_autoptr(GArray) labels = labels_of_pools(f, panel, sites);
-    double end = -PANEL_GAP / 2.0, longest = 0;
+    double end = -LOAD_GAP / 2.0, longest = 0;
     bool crowded = false;
     ANALYSIS_EACH_IN(const pool_label, label, labels) {
         const double width = analysis_plot_text_width(p, label->text, ANALYSIS_SMALL_FONT);
@@ -72,7 +72,7 @@ static double crowded_width(const analysis_plot *p, const load_figure *f, const 
         end = middle + width / 2;
         longest = fmax(longest, width);
     }
-    return crowded || end > f->width + PANEL_GAP / 2.0 || f->upright ? longest : 0;
+    return crowded || end > f->width + LOAD_GAP / 2.0 || f->upright ? longest : 0;
 }
 
 int analysis_load_upright_length(const analysis_plot *p, const load_figure *f)

@@ -272,9 +272,12 @@ static void put_lanes_legend(analysis_plot *p, const char *runs)
 void analysis_time_begin_lanes(analysis_plot *p)
 {
     g_autofree char *runs = analysis_plot_run_ids(p);
-    const char *aliased = analysis_aliased_queue_note(p->results, runs, 1);
-    if (aliased)
-        analysis_plot_warn(p, "%s", aliased);
+    for (guint g = 0; g < p->shown; g++) {
+        const char *id = analysis_print("%" G_GINT64_FORMAT, analysis_plot_run(p, g));
+        const char *aliased = analysis_aliased_queue_note(p->results, id, 1);
+        if (aliased)
+            analysis_plot_warn(p, "Under %s, %s", analysis_plot_group(p, g)->policy, aliased);
+    }
     put_lanes_legend(p, runs);
     analysis_plot_add(p, "unset key; set xtics scale 0.4; set ytics (TIC) font SMALL");
     analysis_plot_add(p, "set style textbox opaque noborder margins 0.5,0.1");

@@ -214,7 +214,7 @@ double analysis_plot_bound_reach(const analysis_plot *p, const analysis_runs *ru
 {
     const double queued = strcmp(metric, "loss_ratio") == 0
         ? analysis_queued_share(p->results, runs) : 0;
-    const bool is_bound = queued > 0 && analysis_runs_give_lower_bound(
+    const bool is_bound = queued > 0 && analysis_runs_are_censored(
                                             p->results, runs, analysis_metric_row_find(metric));
     return is_bound ? analysis_metric(p->results, runs, metric).mean + queued : NAN;
 }

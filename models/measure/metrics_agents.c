@@ -62,7 +62,7 @@ static const model_metric rows[] = {
     {"refused_registrations", "registrations refused", "1", .per_agent = true, .better = -1,
      .help = "registrations that this agent rejected"},
     {"overloaded_seconds", "time overloaded", "s", .per_agent = true, .better = -1,
-     .scaling = MODEL_INVARIANT,
+     .scaling = MODEL_INVARIANT, .whole_seconds = true,
      .help = "number of seconds at whose end this agent's offered load over the previous 10 s "
              "exceeded its capacity"},
 };
