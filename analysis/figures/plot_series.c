@@ -95,28 +95,44 @@ static guint worst_point(const GArray *all, GPtrArray *points)
     return worst;
 }
 
+/* The text of a point continues the name of a policy, as in ", traffic.load=80 %". */
+static void tell_omitted_points(analysis_plot *p, const GPtrArray *points, GPtrArray *shown)
+{
+    enum { MOST_NAMED = 6 };
+    g_autoptr(GString) names = g_string_new(NULL);
+    guint omitted = 0;
+    ANALYSIS_EACH(const char, point, points)
+        if (!has_text(shown, point, NULL) && omitted++ < MOST_NAMED)
+            g_string_append_printf(names, "%s%s", omitted > 1 ? "; " : "",
+                                   point + strspn(point, ", "));
+    if (omitted > MOST_NAMED)
+        g_string_append_printf(names, "; and %u more", omitted - MOST_NAMED);
+    analysis_plot_warn(p, "%u of %u points are shown. Not shown: %s (--runs selects them)",
+                       shown->len, points->len, names->str);
+}
+
 /* Whole points, evenly spread from the first to the last, of which the worst point replaces the
  * nearest. swept: the policies that have several. */
 static GPtrArray *select_points(analysis_plot *p, const GArray *all, GPtrArray *swept, guint most)
 {
     g_autoptr(GHashTable) known = g_hash_table_new(g_str_hash, g_str_equal);
-    GPtrArray *points = g_ptr_array_new();
+    g_autoptr(GPtrArray) points = g_ptr_array_new();
     ANALYSIS_EACH_IN(const analysis_series, s, all)
         if (has_text(swept, s->policy, NULL) && g_hash_table_add(known, (gpointer)s->point))
             g_ptr_array_add(points, (gpointer)s->point);
     if (points->len <= most)
-        return points;
-    analysis_plot_warn(p, "%u of %u points are shown, including the one with the highest loss "
-                          "(--runs selects others)", most, points->len);
+        return g_steal_pointer(&points);
     const guint worst = worst_point(all, points), last = points->len - 1;
     guint nearest = (worst * (most - 1) + last / 2) / last;
     if (most > 2 && worst > 0 && worst < last)      /* keep both ends */
         nearest = CLAMP(nearest, 1, most - 2);
-    g_autofree gpointer *every = g_memdup2(points->pdata, points->len * sizeof *every);
-    for (guint i = 0; i < most; i++)
-        points->pdata[i] = every[i == nearest ? worst : (i * last + (most - 1) / 2) / (most - 1)];
-    g_ptr_array_set_size(points, (int)most);
-    return points;
+    GPtrArray *shown = g_ptr_array_new();
+    for (guint i = 0; i < most; i++) {
+        const guint evenly = (i * last + (most - 1) / 2) / (most - 1);
+        g_ptr_array_add(shown, points->pdata[i == nearest ? worst : evenly]);
+    }
+    tell_omitted_points(p, points, shown);
+    return shown;
 }
 
 /* Colour stands for the policy, and the rest for the point. In a file with a single policy, colours
