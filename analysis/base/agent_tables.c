@@ -10,12 +10,13 @@
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
 
-/* A rank or a name, in all columns. In a sweep, columns may differ in their agents. */
+/* A line of a table: one rank or one named agent, with its values in all columns. In a sweep, the
+ * columns may have different agents. */
 typedef struct agent_line {
     const char *pool;           /* "lyon, 2 x 10 Mbit/s"; NULL for a name */
     const char *label;
     bool limited;               /* the agent has a capacity */
-    guint place;                /* among all lines */
+    guint place;                /* original position among all lines */
     double score;               /* its highest value in the table being made */
     const analysis_rank *ranks[];       /* by column; NULL: the column has no such agent */
 } agent_line;
@@ -26,9 +27,9 @@ typedef struct agent_view {
     analysis_runs *const *columns;
     guint n;                    /* columns */
     bool by_name;
-    bool is_period;             /* it covers a part of the time, and omits unfilled ranks */
+    bool is_period;             /* the view covers part of the time and omits unfilled ranks */
     GPtrArray *distributions, *lines;
-    bool splits_ranks;          /* if agents are absent, give all ranks for each period instead */
+    bool splits_ranks;          /* see analysis_agent_tables */
     guint pools;                /* number of different pools */
     double window_s;
 } agent_view;
@@ -54,7 +55,7 @@ static const char *rank_words(const analysis_pool *pool, guint rank, bool is_per
                            : analysis_print("%u%s", number, endings[last]);
 }
 
-/* known: the lines so far, by pool and label. */
+/* `known` holds the lines that earlier calls have added, by pool and label. */
 static void add_pool_lines(agent_view *v, GHashTable *known, guint column,
                            const analysis_pool *pool)
 {
@@ -146,8 +147,8 @@ static agent_line *lowest_line(const agent_view *v, analysis_ranked q, const GPt
     return lowest;
 }
 
-/* Of too many lines, the highest ones are kept. Ranks also keep the lowest that has a value, to
- * show the spread. */
+/* If there are more than `most` lines, those with the highest values are kept. A table of ranks
+ * also keeps the line with the lowest value, to show the spread. */
 static GPtrArray *choose_lines(const agent_view *v, analysis_ranked q, guint most)
 {
     GPtrArray *lines = g_ptr_array_new();
@@ -184,7 +185,8 @@ static void agent_table_free(gpointer table)
     g_free(table);
 }
 
-/* Returns the cells of the new row, which are empty. n: number of columns; 0 for a remark. */
+/* Returns the cells of the new row, which are empty. n is the number of columns, or 0 for a
+ * remark. */
 static analysis_sample *add_table_row(GArray *rows, analysis_table_row row, guint n)
 {
     row.cells = g_new0(analysis_sample, n);
@@ -192,7 +194,7 @@ static analysis_sample *add_table_row(GArray *rows, analysis_table_row row, guin
     return row.cells;
 }
 
-/* A row with a share of time for each column, or NAN. */
+/* Adds a row of shares, one for each column. A share of NAN leaves its cell empty. */
 static void add_time_row(GArray *rows, const char *label, bool nested, const double *shares,
                          guint n)
 {
@@ -229,8 +231,9 @@ static void add_line_rows(const agent_view *v, const agent_line *line, analysis_
         add_time_row(rows, "time in service", true, in_service, v->n);
 }
 
-/* Rows about all agents together, including those that the table leaves out. The short form has
- * room for the time of overload only if it has a single period. */
+/* Adds the rows about all agents together, including the agents that the table omits. The short
+ * form (`brief`) shows the time of overload only if no agent was ever absent, since it has no room
+ * for that row otherwise. */
 static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
 {
     g_autofree double *overloaded = g_new(double, v->n), *incomplete = g_new(double, v->n);

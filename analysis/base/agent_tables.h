@@ -20,15 +20,16 @@ typedef struct analysis_agent_table {
     GArray *rows;               /* analysis_table_row */
 } analysis_agent_table;
 
-/* The analysis_agent_tables of n groups of runs, freed with the array. A table with more than
- * most_agents agents keeps those with the highest values, and says so.
- * If splits_ranks is true, each rank gets one row for the time with all agents, and one for the
- * time with some absent. `run` passes false, because scripts expect one row for each rank. */
+/* Returns an array that owns the analysis_agent_table elements for n groups of runs. A table with
+ * more than most_agents agents keeps those with the highest values, and says so. If splits_ranks is
+ * true, each rank gets one row for the time with all agents, and one for the time with some absent.
+ * `run` passes false, because scripts expect one row for each rank. */
 GPtrArray *analysis_agent_tables(analysis_results *results, analysis_runs *const *columns, guint n,
                                  guint most_agents, bool splits_ranks);
-/* The short form: one table, with every rank of a few equal agents that are always in service, and
- * otherwise the highest and the lowest load of all agents. If only some have a capacity, it is the
- * table of ranked loads of analysis_agent_tables. */
+/* Returns the short form, which is a single table. It shows every rank if there are at most
+ * most_agents agents, all interchangeable and always in service. Otherwise it shows the highest and
+ * the lowest load of any agent. If only some agents have a capacity, it is the table of ranked
+ * loads from analysis_agent_tables. */
 GPtrArray *analysis_load_table(analysis_results *results, analysis_runs *const *columns, guint n,
                                guint most_agents);
 /* Like analysis_load_table, with only the highest and the lowest rank. Every row has cells. There

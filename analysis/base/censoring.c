@@ -6,9 +6,9 @@
 
 #include "analysis/base/format.h"
 
-/* The recorded end of a censored outage may be its last lost packet, so only an event tells that
- * its node left. A run without such events may still have had departures, if it had sessions or a
- * trace and did not record them. */
+/* The recorded end of a censored outage may be its last lost packet, so only an event `mn-left`
+ * shows that the node left. A run with sessions or a trace but no such events (`silent`) may have
+ * had unrecorded departures, so the cause of censoring before its end is unknown. */
 static char *outage_rows(const analysis_cases *cases)
 {
     return g_strdup_printf(
@@ -39,7 +39,8 @@ static char *download_rows(const analysis_cases *cases)
         cases->run_ids, cases->run_ids);
 }
 
-/* SQL for FROM: a row (run_id, mn_id, ns, censored, cause) for each case. g_free. */
+/* Returns SQL for a FROM clause, with a row (run_id, mn_id, ns, censored, cause) for each outage or
+ * download. Free it with g_free. */
 static char *case_rows(const analysis_cases *cases)
 {
     g_autofree char *all = cases->kind == ANALYSIS_OUTAGES ? outage_rows(cases)
@@ -54,8 +55,8 @@ static char *case_rows(const analysis_cases *cases)
     return rows;
 }
 
-/* `record.downloads = off` leaves the table empty. Older runs have rows, but their metrics omit the
- * unfinished downloads, whatever cut them short. */
+/* `record.downloads = off` leaves table `download` empty. Runs of earlier releases have rows, but
+ * their metrics omit all unfinished downloads, so the rows do not match the metrics. */
 static bool lacks_download_rows(analysis_results *r, const char *run_ids)
 {
     return analysis_any(r,

@@ -8,14 +8,14 @@
 #include "analysis/base/results.h"
 
 typedef enum analysis_case_kind {
-    ANALYSIS_NO_CASES,          /* results files have no row for each case */
+    ANALYSIS_NO_CASES,          /* results files do not record the single cases */
     ANALYSIS_OUTAGES,
     ANALYSIS_DOWNLOADS
 } analysis_case_kind;
 
 typedef struct analysis_cases {
     analysis_case_kind kind;
-    const char *run_ids;        /* "1, 2, 5" */
+    const char *run_ids;        /* a list for SQL, such as "1, 2, 5" */
     const char *of_class;       /* only the nodes of this class; NULL: all */
     int64_t failure;            /* only the outages of this failure; 0: all */
 } analysis_cases;
@@ -32,7 +32,7 @@ analysis_censoring analysis_censoring_of(analysis_results *results, const analys
 
 /* Each run has a Kaplan-Meier curve of its own. */
 typedef struct analysis_survival {
-    double mean_s;              /* the area below the curve, as a mean over the runs; or NAN */
+    double mean_s;              /* area under the curve, averaged over the runs; or NAN */
     double tail;                /* the highest value at which a curve ends */
     guint open_runs;            /* runs whose longest case is censored: their curve ends above 0 */
 } analysis_survival;
@@ -41,8 +41,8 @@ analysis_survival analysis_survival_of(analysis_results *results, const analysis
 
 /* Is the metric, which may be that of a class, a Kaplan-Meier estimate? */
 bool analysis_is_estimated(const char *metric);
-/* A sentence that names the durations which are estimated, since some cases were censored in these
- * runs; or NULL. Do not free it. */
+/* Returns a sentence that names the durations which are Kaplan-Meier estimates because these runs
+ * have censored cases, or NULL. Do not free it. */
 const char *analysis_estimate_note(analysis_results *results, const char *run_ids);
 /* The share of the observed time that belongs to cases which the end of the run has cut short. */
 double analysis_time_cut_by_end(analysis_results *results, const analysis_cases *cases);

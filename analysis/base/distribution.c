@@ -10,37 +10,38 @@
 #include "analysis/base/losses.h"
 #include "analysis/base/samples.h"
 
-/* An agent in a window, or in a whole run. Values that are NAN do not count. */
+/* The values of one agent in a window, or in a whole run. A value of NAN is not ranked. */
 typedef struct standing {
     guint pool;
     double values[ANALYSIS_N_RANKED];
     double offered_bps;
 } standing;
 
-/* What is collected for a rank. */
+/* The sums and samples from which an analysis_rank is computed. */
 typedef struct rank_sums {
     double sum[ANALYSIS_N_RANKED], weight[ANALYSIS_N_RANKED];       /* of the current run */
     GArray *means[ANALYSIS_N_RANKED];       /* double, one for each run */
     GArray *loads;                          /* double, one for each sliding window */
-    double seconds;                         /* in which enough agents served to fill the rank */
-    double window_seconds;                  /* the same, counted in windows of the period */
+    double seconds;                         /* time in which enough agents served to fill it */
+    double window_seconds;                  /* length of the windows in which it was filled */
     bool overloaded;                        /* see analysis_rank */
 } rank_sums;
 
 typedef struct collector {
     analysis_distribution *d;
     analysis_service_period period;
-    guint n;                    /* agents, and ranks */
+    guint n;                    /* number of agents, which is also the number of ranks */
     standing *agents;           /* in the order of analysis_agents_sampled */
     rank_sums *ranks;           /* pool by pool */
-    /* The loads of the most and of the least loaded of all agents, summed over the windows of the
-     * current run; the length of these windows; and the means (double) of each run. */
+    /* highest_sum and lowest_sum are the time integrals of the highest and the lowest load of any
+     * agent in the current run, and run_served_s is the time that they cover. The arrays `highest`
+     * and `lowest` hold the resulting means (double), one for each run. */
     double highest_sum, lowest_sum, run_served_s;
     GArray *highest, *lowest;
     guint *first_rank;          /* by pool: index into `ranks` */
-    double seconds;             /* of the runs, after the warm-up */
-    /* The total length of the windows that had an agent in service, and of those that had several
-     * and some load. */
+    double seconds;             /* total duration of the runs after the warm-up */
+    /* served_s is the total length of the windows with an agent in service. loaded_s is that of the
+     * windows with several agents in service and a load above 0. */
     double served_s, loaded_s;
     bool several_absent;
 } collector;
@@ -53,7 +54,7 @@ static void pool_free(gpointer pool)
     g_free(pool);
 }
 
-/* sites: the place of each site, in the order of their first agents. */
+/* `sites` maps each site to the index of its first agent, which gives the order of the sites. */
 static int by_site_and_capacity(gconstpointer a, gconstpointer b, gpointer sites)
 {
     const analysis_pool *x = *(analysis_pool *const *)a, *y = *(analysis_pool *const *)b;
@@ -183,7 +184,8 @@ static void add_spread(collector *c)
             g_array_append_val(c->ranks[i].loads, loads[i]);
 }
 
-/* agents: highest load first, with their capacities as weights. */
+/* Adds one window to the Lorenz curve and the Gini coefficient. `agents` must be sorted with the
+ * highest load first, and their weights are their capacities. */
 static void add_lorenz(analysis_distribution *d, const entry *agents, guint n, double capacity,
                        double load, double seconds)
 {
@@ -204,7 +206,7 @@ static void add_lorenz(analysis_distribution *d, const entry *agents, guint n, d
     d->gini += seconds * (1 - 2 * area);
 }
 
-/* Add what concerns all agents in service together. */
+/* Adds one window to the measures of balance, which cover all agents in service across pools. */
 static void add_balance(collector *c, double seconds)
 {
     analysis_distribution *d = c->d;
@@ -238,7 +240,7 @@ static void add_balance(collector *c, double seconds)
     add_lorenz(d, all, n, capacity, load, seconds);
 }
 
-/* c->agents has the values of the window. */
+/* The caller must have stored the values of the window in c->agents. */
 static void add_window(collector *c, double seconds)
 {
     if (!is_in_period(c))
@@ -272,7 +274,8 @@ static void measure_agent(standing *s, const analysis_agent_samples *a, guint fi
         double seconds = sample->t_s - sample[-1].t_s;
         s->offered_bps += seconds * sample->offered_bps;
         *load += seconds * (isnan(sample->load) ? sample->offered_bps : sample->load);
-        *nodes += seconds * (double)sample[-1].nodes;       /* the last may follow a crash */
+        /* The count is that of the earlier sample, since the later one may follow a crash. */
+        *nodes += seconds * (double)sample[-1].nodes;
     }
     *load /= to_s - from_s;
     *nodes /= to_s - from_s;
@@ -321,7 +324,8 @@ static bool add_windows(collector *c, const GPtrArray *agents, double warm_up_s)
     return true;
 }
 
-/* Mark the ranks for which the run measured overload between two changes of service. */
+/* Marks the k-th rank of a pool as overloaded if k of its agents were overloaded at once. No agent
+ * may enter or leave service between from_s and to_s. */
 static void mark_overloads(collector *c, analysis_results *r, int64_t run_id,
                            const GPtrArray *agents, double from_s, double to_s)
 {
@@ -402,7 +406,8 @@ static void read_whole_run(collector *c, analysis_results *r, int64_t run_id,
     g_hash_table_remove(r->metrics, ids);       /* a sweep has too many runs to cache each */
 }
 
-/* A run with too few samples is a single window. */
+/* A run with too few samples for one window is treated as a single window, with its metrics as the
+ * values. */
 static void collect_run(collector *c, analysis_results *r, int64_t run_id, const GPtrArray *agents)
 {
     double warm_up_s = analysis_warm_up_s(r, run_id);

@@ -18,10 +18,12 @@
 
 enum { ANALYSIS_LORENZ_STEPS = 120 };
 
-/* Displays omit a smaller `unserved`, which hardly changes the loads. */
+/* Tables and figures mention `unserved` only from this share on, since a smaller share hardly
+ * changes the loads. */
 #define ANALYSIS_LEAST_UNSERVED 0.02
 
-/* Each is ranked by itself: load and nodes in each window, the others in each run. */
+/* Each quantity is ranked separately: load and node count in each window, peak queue and lost
+ * packets in each run. */
 typedef enum analysis_ranked {
     ANALYSIS_RANKED_LOAD, ANALYSIS_RANKED_NODES, ANALYSIS_RANKED_QUEUE, ANALYSIS_RANKED_LOST,
     ANALYSIS_N_RANKED
@@ -40,7 +42,7 @@ typedef struct analysis_rank {
      * every sample, so that a peak which straddles two windows is not missed. Windows in which an
      * agent enters or leaves service are skipped, except for those that make up the mean. */
     double low, high;
-    double in_service;          /* share of the period in which an agent filled it */
+    double in_service;          /* share of the period in which an agent filled this rank */
     /* True for the k-th rank if some run had at least k agents of the pool overloaded at once in
      * this period. */
     bool overloaded;
@@ -63,25 +65,27 @@ typedef struct analysis_distribution {
     double overloaded;          /* mean of the metric overloaded_share; NAN if a run lacks it */
     double incomplete;          /* share of the time in which some agent was out of service */
     const char *absent;         /* name of the agent that was out of service, if only one was */
-    bool has_left;              /* false if all absences precede the time in which all serve */
+    /* has_left is false if agents were absent only at first, before a time in which all served. */
+    bool has_left;
     double unserved;            /* share of the packets that found no agent, and so add no load */
-    /* The rest are means over windows, NAN if there are none. Unless `limited`, loads are in bit/s,
-     * and all agents have the same weight. */
+    /* The remaining values are means over windows, or NAN if there are no windows. If `limited` is
+     * false, loads are in bit/s, and all agents have the same weight. */
     analysis_sample highest, lowest;    /* of all agents, whatever their pools; a value per run */
     double even;                /* the load that every agent would have with perfect balance */
-    double peak_to_mean, gini;  /* like `lorenz`, only of windows with several agents in service */
+    /* peak_to_mean, gini and lorenz cover only the windows with several agents in service. */
+    double peak_to_mean, gini;
     bool has_load;
-    /* The share of the load on the least loaded agents that have i / ANALYSIS_LORENZ_STEPS of the
-     * capacity. */
+    /* Element i is the share of the total load that falls on the least loaded agents, which
+     * together have i / ANALYSIS_LORENZ_STEPS of the capacity. */
     double lorenz[ANALYSIS_LORENZ_STEPS + 1];
 } analysis_distribution;
 
-/* by_name: give each agent a pool of its own, in the order of analysis_agents. That is meaningful
- * for a single run only. */
+/* If by_name is true, each agent gets a pool of its own, in the order of analysis_agents. That is
+ * meaningful for a single run only. */
 analysis_distribution *analysis_distribution_of(analysis_results *results,
                                                 const analysis_runs *runs, bool by_name);
-/* The same for a part of the time. `overloaded`, `incomplete`, `absent`, `unserved`, and the ranks
- * of queues and losses are still those of whole runs. */
+/* Like analysis_distribution_of, but only for the windows of `period`. `overloaded`, `incomplete`,
+ * `absent`, `unserved`, and the ranks of queues and losses still cover whole runs. */
 analysis_distribution *analysis_distribution_during(analysis_results *results,
                                                     const analysis_runs *runs, bool by_name,
                                                     analysis_service_period period);

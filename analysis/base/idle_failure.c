@@ -32,8 +32,8 @@ bool analysis_all_failures_idle(analysis_results *r, const char *run_ids)
         analysis_number(r, "SELECT min(" IDLE ") FROM failure f WHERE run_id IN (%s)", run_ids) > 0;
 }
 
-/* The agent that had forwarded most when the failure began, and does not fail in these runs; or
- * NULL. g_free. */
+/* Returns the name of the agent that had forwarded most packets by began_ns, among those that do
+ * not fail in these runs; or NULL. Free it with g_free. */
 static char *busiest_agent(analysis_results *r, const char *run_ids, int64_t began_ns)
 {
     return analysis_text(r,

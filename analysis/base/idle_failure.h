@@ -6,8 +6,8 @@
 
 #include "analysis/base/results.h"
 
-/* run_ids are those of one policy, as "1, 2, 5". Did agents fail in these runs, and were all of
- * them idle? */
+/* Returns true if agents failed in these runs and all of those agents were idle. run_ids lists the
+ * runs of one policy, such as "1, 2, 5". */
 bool analysis_all_failures_idle(analysis_results *results, const char *run_ids);
 
 /* Returns sentences on the failures that met an idle agent in those of the runs that have this

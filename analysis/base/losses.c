@@ -12,7 +12,7 @@
 const char analysis_losses_heading[] =
     "Application packets lost, by cause (whole run, including warm-up)";
 
-/* The groups of losses.ini. */
+/* Returns an analysis_cause for each section of losses.ini. The array is never freed. */
 static const GArray *causes(void)
 {
     static GArray *all;
@@ -116,11 +116,13 @@ void analysis_loss_json(const analysis_loss *line, GString *out)
     analysis_json_text(out, "words", line->words);
 }
 
-/* Table `loss` includes the warm-up, but the peak queue does not. A limit in bytes can be reached
- * at any number of packets, so with one, any drop counts. */
+/* A drop alone does not show that the peak queue was full, because the peak excludes the warm-up.
+ * So the peak is compared with `queue-limit`. A limit in bytes can be reached at any number of
+ * packets, so in a run with such a limit any drop after the warm-up counts. */
 guint analysis_runs_with_full_queue(analysis_results *r, const char *ids)
 {
-    /* Table `loss` includes the warm-up. Runs of an earlier release have no other table. */
+    /* Table `loss` includes the warm-up. Runs of earlier releases lack `measured_loss`, which
+     * excludes it. */
     const char *after_warm_up = !analysis_has_table(r, "measured_loss") ? "1"
         : "coalesce((SELECT max(m.cause = l.cause AND m.packets > 0) FROM measured_loss m"
           " WHERE m.run_id = l.run_id), (SELECT value > 0 FROM metric WHERE run_id = l.run_id"

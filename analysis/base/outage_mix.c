@@ -6,7 +6,8 @@
 
 #include "analysis/base/metrics.h"
 
-/* The mix explains a difference only if less than this share of it remains without the mix. */
+/* The mix of outages explains a difference between two means only if less than this share of the
+ * difference remains after correcting for the mix. */
 static const double MOST_REMAINING = 0.25;
 
 typedef struct outage_sum {
@@ -27,8 +28,9 @@ bool analysis_is_outage_duration(const char *metric)
     return g_str_has_prefix(metric, "failure_outage_");
 }
 
-/* The difference of the means is compared with the one that remains if each failure has the same
- * weight on both sides (direct standardisation). */
+/* Do the mean outages differ mainly because the two sets of runs draw their outages from different
+ * failures? The difference is compared with the one that remains if each failure has the same
+ * weight in both sets (direct standardisation). */
 static bool failures_decide(analysis_results *results, const char *ids, const char *other_ids)
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
@@ -54,7 +56,7 @@ static bool failures_decide(analysis_results *results, const char *ids, const ch
     return of_mix_s > fmax((1 - MOST_REMAINING) * fabs(difference_s), least_s / 2);
 }
 
-/* Outages per run: their number, and their total length. */
+/* Returns the number of outages and their total length, each as a mean per run. */
 static outage_sum outages_per_run(analysis_results *results, const char *ids)
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
@@ -79,8 +81,8 @@ static bool is_diluted(outage_sum more, outage_sum fewer)
     return mean_gain > ANALYSIS_TRIFLE_PERCENT / 100.0 && total_gain < MOST_REMAINING * mean_gain;
 }
 
-/* Tables show the mean of the runs' means, which may rank two sets of runs the other way round than
- * the mean of all their outages. */
+/* Returns the mean of the runs' mean outages, as tables show it. It may order two sets of runs
+ * differently from the mean of their pooled outages. */
 static double tabulated_mean_s(analysis_results *results, const char *ids)
 {
     return analysis_metric(results, &(analysis_runs){.ids = (char *)ids},

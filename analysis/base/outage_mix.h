@@ -10,7 +10,8 @@
 /* Is this metric a statistic of the durations of outages by failures, such as their mean? */
 bool analysis_is_outage_duration(const char *metric);
 
-/* If two sets of runs ("1, 2") differ in their mean outage mainly for another reason than the speed
- * of recovery, returns a static clause that names it and can follow "since". Otherwise NULL. */
+/* If the mean outages of two sets of runs differ mainly for a reason other than the speed of
+ * recovery, returns a static clause that names the reason and can follow "since". Otherwise returns
+ * NULL. ids and other_ids are lists such as "1, 2". */
 const char *analysis_outage_mix_reason(analysis_results *results, const char *ids,
                                        const char *other_ids);

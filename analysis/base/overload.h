@@ -17,8 +17,8 @@ typedef struct analysis_overload {
     double peak_load;           /* the highest load in the period; 1 is the capacity */
 } analysis_overload;
 
-/* The analysis_overload periods of an agent, by time. Returns NULL for a run of an earlier release,
- * which did not record them. Free with g_array_unref. */
+/* Returns the analysis_overload periods of an agent in time order, or NULL for a run of an earlier
+ * release, which did not record them. Free the array with g_array_unref. */
 GArray *analysis_overloads(analysis_results *results, int64_t run_id, int64_t agent_id);
 /* The seconds between from_s and to_s that lie in one of the periods. */
 double analysis_overloaded_s(const GArray *periods, double from_s, double to_s);

@@ -27,8 +27,9 @@ const char *analysis_probe_note(analysis_results *r, const char *ids)
     "  WHERE p.run_id = s.run_id AND p.key GLOB 'traffic*.probe' AND p.value = 'on'), 1)" \
     " GROUP BY run_id"
 
-/* SQL: those of them with outages that may be too short for fluid mode. Such an outage appears as
- * the gap between two samples, or not at all, so that its node seems to have lost nothing. */
+/* SQL: the runs of SAMPLED_RUNS whose outages may be too short for fluid mode to resolve. Such an
+ * outage appears as the gap between two samples, or not at all, so that its node seems to have lost
+ * nothing. */
 #define UNRESOLVED_RUNS \
     "SELECT * FROM (" SAMPLED_RUNS ") f WHERE EXISTS (SELECT 1 FROM outage o" \
     "  WHERE o.run_id = f.run_id AND ended_ns - began_ns < 3e9 * step_s)" \
@@ -63,7 +64,8 @@ static bool has_outages_of_pausing_nodes(analysis_results *r, const char *ids)
         "  AND p.key GLOB 'traffic*.probe' AND p.value = 'on')", ids, ids);
 }
 
-/* SQL: the resolution is coarse if it exceeds a fifth of the outage, and 20 ms. */
+/* SQL: the resolution GAP is coarse if it exceeds both 20 ms and a fifth of OUTAGE. Both arguments
+ * are in seconds. */
 #define IS_COARSE(GAP, OUTAGE) GAP " > max(coalesce(" OUTAGE ", 0), 0.1) / 5"
 
 double analysis_coarse_resolution_s(analysis_results *r, const char *ids, const char *metric)

@@ -14,7 +14,8 @@ const char *analysis_probe_note(analysis_results *results, const char *ids);
  * fluid mode cannot resolve them, or if some interruptions could not be attributed, returns a note
  * that says so and gives the remedy, without a final full stop. Otherwise NULL. */
 const char *analysis_outage_accuracy_note(analysis_results *results, const char *ids);
-/* The same for a display that leaves out the outages which fluid mode cannot resolve. */
+/* Like analysis_outage_accuracy_note, but without the note on fluid mode. It is for a table or
+ * figure that omits the outages which fluid mode cannot resolve. */
 const char *analysis_resolved_outages_note(analysis_results *results, const char *ids);
 
 /* If the metric is an outage duration that is not well above the time between a node's packets in

@@ -10,7 +10,7 @@
 
 #include "analysis/base/format.h"
 
-/* SQL: the row is about the node in question. */
+/* SQL: the row belongs to run ?1 and to node ?2, or to any node if ?2 is ANALYSIS_ALL_NODES. */
 #define OF_NODE " run_id = ?1 AND (mn_id = ?2 OR ?2 < 0)"
 
 #define CHART "`mip6sim chart SCENARIO --about NODE --lost` shows a node's lost messages."
@@ -98,7 +98,8 @@ static const char *rejection_advice(const advice_case *c)
     return sqlite3_column_int(s, 1) ? defended : "Table `event` has the status of each rejection.";
 }
 
-/* The timers explain an outage only if it is not much longer than they are. */
+/* The failure detection timers explain an outage only if the outage is not much longer than the
+ * detection time. */
 static const char *failover_advice(const advice_case *c, double outage_s)
 {
     static const double SWITCH_S = 2;
@@ -113,7 +114,8 @@ static const char *failover_advice(const advice_case *c, double outage_s)
         : NULL;
 }
 
-/* An agent that hangs also blocks the registrations of nodes that its peers serve. */
+/* If agents synchronise a binding before they acknowledge it, an agent that hangs also blocks the
+ * registrations of the nodes that its peers serve. */
 static const char *sync_advice(const advice_case *c)
 {
     const bool waits = case_sets(c, "system.sync", "before-ack") ||
@@ -173,7 +175,8 @@ static const char *discovery_advice(const advice_case *c)
           "[mobile-nodes]." : NULL;
 }
 
-/* A decision has no target if no agent has the address that was advertised. */
+/* A phantom agent shows in table `decision` as a row without a target, since no agent has the
+ * advertised address. */
 static const char *phantom_advice(const advice_case *c)
 {
     return case_sets(c, "defence.ra-guard", "off") &&

@@ -22,8 +22,9 @@ static void read_event(analysis_results *r, int64_t run_id, int64_t id, analysis
     }
 }
 
-/* The run reviews services once a second, so it may notice a new master up to a second late. The
- * unary + before from_node_id makes SQLite search by mn_id instead, which is NULL in few events. */
+/* The run updates table node_service once a second, so it may notice a new master up to a second
+ * late. The unary + before from_node_id makes SQLite search by mn_id, which is faster because few
+ * events have no mn_id. */
 static bool is_takeover(analysis_results *r, int64_t run_id, const analysis_service *service)
 {
     static const double NOTICED_WITHIN_S = 2;
@@ -34,8 +35,9 @@ static bool is_takeover(analysis_results *r, int64_t run_id, const analysis_serv
     return analysis_row(r, s);
 }
 
-/* A haha agent that takes a binding over sends the node a switch message that names itself. The
- * node registers there only when such a message reaches it, or when it gives up its old agent. */
+/* With haha redundancy, an agent that takes over a binding sends the node a switch message that
+ * names the agent itself. The node registers there only when that message reaches it, or when it
+ * gives up its old agent. */
 static bool is_inherited(analysis_results *r, int64_t run_id, int64_t id,
                          const analysis_service *service)
 {

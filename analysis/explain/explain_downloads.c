@@ -5,7 +5,7 @@
 
 #include <math.h>
 
-/* Losses are recorded by second, so look at the second in which a download began, too. */
+/* Losses are recorded per second, so the query includes the second in which a download began. */
 GPtrArray *analysis_read_downloads(analysis_results *r, int64_t run_id,
                                    const analysis_node_story *story)
 {

@@ -10,7 +10,7 @@
 #include "analysis/base/samples.h"
 
 typedef struct threat {
-    bool floods;                /* true: floods agents */
+    bool floods;                /* the threat's kind ends in `-flood` */
     double from_s, to_s;
 } threat;
 
@@ -117,7 +117,8 @@ static void read_failure_periods(analysis_evidence *e)
     }
 }
 
-/* A sample stands for the time since the previous one, and until its last packet has left. */
+/* A sample with a long queue covers the time from the previous sample until the last packet of that
+ * queue has left. */
 static void read_long_queues(analysis_evidence *e, const analysis_runs *run)
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(e->r, e->run_id,
@@ -209,8 +210,9 @@ void analysis_evidence_free(analysis_evidence *e)
     g_free(e);
 }
 
-/* Without periods of overload, the load of an interval is that of the nodes which the agent had
- * when it began. That may be too little, so look at the next interval, too. */
+/* For a run without recorded periods of overload, the load of an interval counts only the nodes
+ * that the agent had when the interval began. That may underestimate the load, so the next interval
+ * is checked too. */
 bool analysis_met_overload(const analysis_evidence *e, int64_t agent, double second)
 {
     const GArray *periods = g_hash_table_lookup(e->overloads, &agent);
@@ -285,7 +287,8 @@ static analysis_reason reason_of_message(const char *cause, const char *kind, bo
     return resolves ? ANALYSIS_REASON_LOST_ANSWER : ANALYSIS_REASON_LOST_UPDATE;
 }
 
-/* A switch message that is lost while an agent serves the node costs no packet: the node stays. */
+/* A switch message that is lost while an agent serves the node is skipped: the node stays with that
+ * agent, and so loses no packets. */
 static void read_messages(analysis_evidence *e, int64_t mn_id)
 {
     g_array_set_size(e->messages, 0);

@@ -16,17 +16,20 @@ enum { REGISTERING_S = 40, RESOLVING_S = 5, INTERVAL_S = 10, AFTER_S = 2 };
 typedef struct analysis_lost_message {
     double second;
     double registered_s;        /* when the node next completed a registration; or INFINITY */
-    bool resolves;              /* true: neighbour discovery */
-    analysis_reason reason;     /* the reason for packet losses that this loss caused */
+    bool resolves;              /* true: neighbour discovery; false: registration */
+    analysis_reason reason;     /* reason given to the packet losses that follow from it */
 } analysis_lost_message;
 
 typedef struct analysis_evidence {
     analysis_results *r;
     int64_t run_id;
     GHashTable *overloads;      /* node_id of an agent -> GArray of analysis_overload */
-    /* For runs without periods of overload: text "agent interval" -> double, its load. */
+    /* `loads` maps the text "AGENT INTERVAL" to the agent's load (double) in that interval. It is
+     * filled only for runs that did not record periods of overload. */
     GHashTable *loads;
-    GHashTable *signalling;     /* text "agent second" -> double: share of time for signalling */
+    /* `signalling` maps the text "AGENT SECOND" to the share of that second (double) which the
+     * agent spent on signalling. */
+    GHashTable *signalling;
     GArray *threats;
     bool has_failover;
     GArray *split_brains;       /* analysis_period */
@@ -51,7 +54,8 @@ analysis_evidence *analysis_evidence_new(analysis_results *results, int64_t run_
 void analysis_evidence_free(analysis_evidence *e);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_evidence, analysis_evidence_free)
 
-/* Was the agent overloaded in this second, or so near to it that its queue may be full? */
+/* Was the agent overloaded in this second, or so shortly before or after it that its queue may have
+ * been full? */
 bool analysis_met_overload(const analysis_evidence *e, int64_t agent, double second);
 /* The nearest second in which the agent was overloaded; `second` itself if none is recorded. */
 double analysis_nearest_overload(const analysis_evidence *e, int64_t agent, double second);
@@ -68,16 +72,18 @@ analysis_reason analysis_reason_of_link(const char *kind);
 
 /* Load a node's lost messages, changes of cell and expiries, which the functions below need. */
 void analysis_read_node_evidence(analysis_evidence *e, int64_t mn_id);
-/* The last message of this kind whose loss may still have effects in this second; or NULL. A lost
- * Binding Update or Acknowledgement is ignored once the node has registered successfully. */
+/* Returns the last lost message that may still affect this second, or NULL. `resolves` selects
+ * neighbour discovery (true) or registration messages (false). A lost Binding Update or
+ * Acknowledgement is ignored once the node has registered successfully. */
 const analysis_lost_message *analysis_last_lost(const analysis_evidence *e, bool resolves,
                                                 double second);
 /* Was the node told to switch agents in the last seconds of this service? */
 bool analysis_was_told(const analysis_evidence *e, int64_t mn_id, const analysis_service *service);
 /* Does this second overlap a handover of the node, or the second after it? */
 bool analysis_is_near_handover(const analysis_evidence *e, double second);
-/* When the registration expired that the node has not renewed by this second; or NAN. */
+/* If the node's registration is expired in this second, returns when it expired; otherwise NAN. */
 double analysis_expired_since_s(const analysis_node_story *story, double second);
-/* Has the node's registration expired within REGISTERING_S, and no service begun since? */
+/* Did the node's registration expire in the REGISTERING_S before this second, with no new service
+ * since then? */
 bool analysis_has_expired(const analysis_evidence *e, const analysis_node_story *story,
                           double second);

@@ -10,8 +10,8 @@
 
 /* In a planned handback, both agents are master until an advertisement crosses the link. */
 static const double HANDBACK_S = 0.1;
-/* If a binding is first missed more than this time after a takeover, it may have expired rather
- * than never have been synchronised. */
+/* If an agent first drops a packet for lack of a binding later than this after a takeover, the
+ * binding may have expired, so the drop does not show that synchronisation failed. */
 static const double FIRST_LOSS_S = 5;
 
 GArray *analysis_read_split_brains(analysis_results *r, int64_t run_id)

@@ -163,7 +163,7 @@ static void put_json_agent(const analysis_agent_story *story, const analysis_age
     analysis_json_close(out, "}");
 }
 
-/* "" stands for no agent. */
+/* The member name "" stands for the nodes that no agent served again. */
 static void put_refuges(const analysis_agent_failure *f, GString *out)
 {
     analysis_json_open(out, "nodes_went_to", '{');

@@ -17,7 +17,8 @@ static analysis_node_story *story_for_losses(analysis_results *r, int64_t run_id
     return story;
 }
 
-/* causes: interned name -> int64_t, its packets. Returns the new sum of this cause. */
+/* `causes` maps the interned name of a cause to its packets (int64_t). Returns the new sum for this
+ * cause. */
 static int64_t add_to_cause(GHashTable *causes, const char *cause, int64_t packets)
 {
     if (!g_hash_table_contains(causes, cause))

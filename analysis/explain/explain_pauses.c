@@ -6,7 +6,8 @@
 
 #include <math.h>
 
-/* Status 134 ends a service at once only if the node gives up its home address. */
+/* A rejection with status 134 (duplicate address detection failed) ends a service at the same
+ * instant only if the node gives up its home address. */
 static void mark_given_up(analysis_results *r, int64_t run_id, const analysis_node_story *story)
 {
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, story->id, NULL,

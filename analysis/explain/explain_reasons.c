@@ -8,7 +8,8 @@
 #include <math.h>
 #include <string.h>
 
-/* The time between two services, or after the last one, and the AFTER_S that follow it. */
+/* A gap is the time between two services, extended by AFTER_S, or the time after the last
+ * service. */
 typedef struct service_gap {
     const analysis_service *before;     /* NULL: there is no such gap */
     const analysis_service *next;       /* NULL: no agent served the node again */
@@ -36,7 +37,8 @@ static service_gap gap_at(const analysis_node_story *story, double second)
     return gap;
 }
 
-/* When the node last left home in this gap before the end of this second; or 0. */
+/* Returns the end of the node's last stay at home in this gap, among the stays that began before
+ * the end of this second; or 0. */
 static double left_home_s(const analysis_node_story *story, const service_gap *gap, double second)
 {
     double left_s = 0;
@@ -104,7 +106,7 @@ static analysis_reason reason_of_queue(const analysis_evidence *e, int64_t agent
     return ANALYSIS_REASON_BURST;
 }
 
-/* False if the cause alone does not tell the reason. */
+/* Sets *reason and returns true if the recorded cause alone determines the reason. */
 static bool find_reason(const char *cause, analysis_reason *reason)
 {
     static const struct {
@@ -176,7 +178,8 @@ static const analysis_service *service_in(const analysis_node_story *story, doub
     return NULL;
 }
 
-/* An agent chooses the cell before a packet waits in its queue. The queue can outlast the overload
+/* Did the packet reach a cell that the node had left because it waited in a long queue? An agent
+ * chooses the care-of address before it queues a packet, and a long queue can outlast the overload
  * by minutes. */
 static bool has_missed_node(const analysis_evidence *e, const analysis_node_story *story,
                             const analysis_loss_row *row)
@@ -186,9 +189,9 @@ static bool has_missed_node(const analysis_evidence *e, const analysis_node_stor
            analysis_had_long_queue(e, now->agent_id, row->second);
 }
 
-/* Does the node drop packets, although failover or a working agent is available to it, because of
- * an expiry that no failure preceded? A later failure is then not the cause, even if its outage
- * covers the loss. */
+/* Does the node itself drop packets because its registration expired with no failure shortly
+ * before, while a working agent or failover is available? A later failure is then not the cause,
+ * even if its outage covers the loss. */
 static bool has_expired_first(const analysis_evidence *e, const analysis_node_story *story,
                               const analysis_loss_row *row)
 {
@@ -207,8 +210,8 @@ static bool lacks_binding(const analysis_loss_row *row)
     return strcmp(row->cause, "no-binding") == 0 || is_unresolved(row->cause);
 }
 
-/* The reason if the redundancy system has lost the packet, or ANALYSIS_REASON_OTHER. After a split
- * brain, the router takes a while to learn which agent has remained. */
+/* Returns the reason if the redundancy system caused the loss, or else ANALYSIS_REASON_OTHER. After
+ * a split brain, the router needs up to RESOLVING_S to learn which agent is still master. */
 static analysis_reason reason_of_failover(const analysis_evidence *e,
                                           const analysis_node_story *story,
                                           const analysis_loss_row *row)
@@ -282,7 +285,7 @@ static analysis_reason reason_of_earlier_event(const analysis_evidence *e,
                                                                       : ANALYSIS_REASON_OTHER;
 }
 
-/* The reason if only the state of the node at that time is known. */
+/* Returns the reason that the node's state at the time suggests, which is the weakest evidence. */
 static analysis_reason reason_of_state(const analysis_evidence *e, const analysis_node_story *story,
                                        const analysis_loss_row *row, bool switches)
 {
@@ -305,7 +308,7 @@ static analysis_reason reason_of_state(const analysis_evidence *e, const analysi
         ? ANALYSIS_REASON_OTHER_AGENT : ANALYSIS_REASON_OTHER;
 }
 
-/* The reason for a loss whose cause does not tell it. */
+/* Infers the reason for a loss whose recorded cause does not determine it. */
 static analysis_reason infer_reason(const analysis_evidence *e, const analysis_node_story *story,
                                     const analysis_loss_row *row)
 {

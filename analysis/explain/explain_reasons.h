@@ -6,6 +6,6 @@
 
 #include "analysis/explain/explain_evidence.h"
 
-/* Call analysis_read_services and analysis_read_changes before. */
+/* `story` must have been filled by analysis_read_services and analysis_read_changes. */
 analysis_reason analysis_explain_loss(analysis_evidence *e, const analysis_node_story *story,
                                       const analysis_loss_row *row);

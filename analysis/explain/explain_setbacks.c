@@ -6,7 +6,8 @@
 #include <math.h>
 #include <string.h>
 
-/* A node that follows an order reaches its target within this time. */
+/* A node that obeys a switch message or a redirection (an "order") reaches its target within this
+ * time. */
 static const double ORDER_S = 2;
 
 /* Returns the event that began the agent's last failure or shutdown between two times, or NULL. */
@@ -21,7 +22,8 @@ static const char *failure_between(analysis_results *r, int64_t run_id, int64_t 
     return analysis_row(r, s) ? analysis_column(s, 0) : NULL;
 }
 
-/* The events of a node name the agent that owns an address, even while another one is master. */
+/* With VRRP, the events of a node name the agent that owns an address, even while another agent is
+ * master. */
 static bool has_virtual_addresses(analysis_results *r, int64_t run_id)
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
@@ -86,7 +88,8 @@ void analysis_read_setbacks(analysis_results *r, int64_t run_id, analysis_node_s
         const analysis_setback next = {
             .from_s = timed_out ? previous_s : t_s, .to_s = t_s,
             .agent_id = sqlite3_column_int64(s, 2), .agent = analysis_column(s, 3)};
-        /* After a switch the node deregisters from its old agent, which is no attempt. */
+        /* After a switch the node deregisters from its old agent. A timeout of that deregistration
+         * is not a failed attempt to register. */
         const bool deregisters = timed_out && next.agent_id == old_agent;
         old_agent = strcmp(kind, "move") == 0 ? sqlite3_column_int64(s, 5) : -1;
         const bool is_order = strcmp(kind, "order") == 0;

@@ -157,7 +157,8 @@ static bool put_plan_figure(analysis_page *page, GError **error)
     g_autoptr(analysis_subject) all = analysis_subject_new(page->results, ids, error);
     if (!all)
         return false;
-    *all->caption = *all->warnings = '\0';      /* the assumptions say what was simulated */
+    /* The caption is dropped, since the section on assumptions says what was simulated. */
+    *all->caption = *all->warnings = '\0';
     g_autofree char *svg = analysis_figure_inline(all, &analysis_figure_plan, NULL, error);
     if (!svg)
         return false;
@@ -235,7 +236,9 @@ static void put_plan_points(analysis_page *page)
 
 bool analysis_report_plan(analysis_page *page, GError **error)
 {
-    enum { MOST_CHARACTERS = 800 };         /* of an answer that leaves room for the rest */
+    /* A longer answer would leave the summary no room for the figure and the assumptions, so its
+     * details get a section of their own. */
+    enum { MOST_CHARACTERS = 800 };
     const bool fits = analysis_number(page->results, "SELECT sum(length(text) + 40) FROM plan_text"
                                       " WHERE part IN ('answer', 'detail')") <= MOST_CHARACTERS;
     analysis_page_put(page, "<div class=\"summary\">\n");

@@ -10,7 +10,7 @@
 /* A value that was tried, with the columns of plan_run. Texts are kept until the program ends. */
 typedef struct analysis_plan_point {
     const char *policy, *value, *down, *satisfied;
-    analysis_runs runs;         /* has only `ids` */
+    analysis_runs runs;         /* only `ids` is set */
     int n_runs, year;
     bool at_limit, is_crash;
     double agents, capacity_bps, nodes, load;       /* NAN if unknown */
@@ -20,11 +20,12 @@ typedef struct analysis_plan_point {
 GArray *analysis_plan_points(analysis_results *results);
 /* The text of this part in plan_text, or "". Free with g_free. */
 char *analysis_plan_text(analysis_results *results, const char *part);
-/* The question for a reader who knows no keys and metrics. Free with g_free. */
+/* Returns the plan's question in plain words, without names of keys or metrics. Free it with
+ * g_free. */
 char *analysis_plan_question(analysis_results *results);
 
-/* The required metric that sets the limit, against the varied key. With growth, it shows the last
- * year. */
+/* This figure plots the required metric that sets the limit against the varied key. For a plan with
+ * traffic growth, it shows the last year. */
 extern const analysis_figure analysis_figure_plan;
 /* Append the sections on the plan. False with *error if the figure cannot be drawn. */
 bool analysis_report_plan(analysis_page *page, GError **error);

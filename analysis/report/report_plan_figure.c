@@ -17,7 +17,7 @@ typedef struct plan_chart {
     int year;                   /* the one that is shown, which is the last */
     bool has_crashes;
     bool numeric;               /* values are placed by their size rather than in equal steps */
-    double factor;              /* of the metric, for the unit of its axis */
+    double factor;              /* converts the metric to the unit of its axis */
     double most;                /* largest y so far */
 } plan_chart;
 
@@ -96,7 +96,7 @@ static void put_value_axis(analysis_plot *p, const plan_chart *c)
     g_string_append(p->script, ") noenhanced\n");
 }
 
-/* Does the policy have a search after a crash? Then that search gives the answer. */
+/* Was the policy also tried with a crash? If so, those runs give its answer. */
 static bool has_crash_points(const plan_chart *c, const char *policy)
 {
     ANALYSIS_EACH_IN(const analysis_plan_point, point, c->points)
@@ -105,7 +105,7 @@ static bool has_crash_points(const plan_chart *c, const char *policy)
     return false;
 }
 
-/* One line of a policy: its results after a crash, or its others. */
+/* Writes the data for one curve of a policy: its results with a crash, or those without. */
 static void put_policy_block(analysis_plot *p, plan_chart *c, const char *policy, bool is_crash)
 {
     const bool decides = is_crash == has_crash_points(c, policy);
@@ -128,8 +128,8 @@ static void put_policy_block(analysis_plot *p, plan_chart *c, const char *policy
     }
 }
 
-/* The panel, with the axis of the metric. Values far beyond the limit would squeeze those near it,
- * so they are left outside. */
+/* Begins the panel and sets the axis of the metric. Values far beyond the limit are left off the
+ * scale, since they would compress the values near the limit. */
 static void put_metric_axis(analysis_plot *p, const plan_chart *c, const char *label)
 {
     enum { FARTHEST = 15 };             /* times the limit */

@@ -67,7 +67,8 @@ static GPtrArray *varied_keys(const analysis_page *page)
     return keys;
 }
 
-/* The labels of the policies whose runs have a key, as interned texts. key NULL: of all. */
+/* Returns the interned labels of the policies whose runs have `key`, or of all policies if `key` is
+ * NULL. */
 static GPtrArray *policies_with(const analysis_page *page, const char *key)
 {
     GPtrArray *policies = g_ptr_array_new();
@@ -239,7 +240,8 @@ static bool is_of_absent_system(const analysis_page *page, const setting *s, con
     return true;
 }
 
-/* only_changed: omit keys whose defaults are unknown, such as those of a policy from a file. */
+/* If only_changed is true, keys whose defaults are unknown are omitted, such as those of a policy
+ * from a file. */
 static void put_own_settings(analysis_page *page, bool only_changed)
 {
     g_autoptr(GPtrArray) policies = policies_with(page, NULL);
