@@ -13,7 +13,7 @@ enum { SECTION, KIND, LIAR, ADMITS, FROM_S, TO_S };
 #define THREAT_KEY(name) \
     "(SELECT value FROM run_param WHERE run_id = ?1 AND key = section || '." name "')"
 
-/* An attack whose `until` is 0 lasts to the end of the run. */
+/* An attack whose `until` was not given lasts to the end of the run. */
 static sqlite3_stmt *query_attacks(analysis_results *r, int64_t run_id, analysis_period period)
 {
     sqlite3_stmt *s = analysis_query(r, run_id,
