@@ -119,10 +119,14 @@ static const char *attribution_note(analysis_results *r, const char *ids)
                                             " AND name = 'failure_nodes_unattributed'", ids);
     if (!(nodes > 0))
         return NULL;
+    g_autofree char *policies = analysis_text(r,
+        "SELECT replace(group_concat(DISTINCT policy), ',', ', ') FROM metric JOIN run"
+        " USING (run_id) WHERE run_id IN (%s) AND name = 'failure_nodes_unattributed'"
+        " AND value > 0", ids);
     return analysis_print("Outages omit interruptions whose cause is unknown (up to %.0f node%s in "
-                          "a run), since the network was impaired even before the failure. To "
-                          "measure the failure alone, lower the load or remove other losses",
-                          nodes, nodes == 1 ? "" : "s");
+                          "a run), since the network was impaired even before the failure under "
+                          "%s. To measure the failure alone, lower the load or remove other losses",
+                          nodes, nodes == 1 ? "" : "s", policies);
 }
 
 static const char *with_attribution(analysis_results *r, const char *ids, const char *coarse)

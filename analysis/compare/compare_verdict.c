@@ -325,12 +325,15 @@ static void put_changes(const verdict *v)
     put_sentence(v, first->len + second->len ? "It" : who, cost);
     if (is_open || first->len + second->len > 0)
         return;
-    if (has_paired_values(v))
-        analysis_format_wrap(v->out, analysis_print(
-            "%s metric is significantly better or worse%s.", cost->len == 0 ? "No" : "No other",
-            has_small_difference(v) ? " by enough to matter" : ""));
-    else
+    /* A cost is stated whether or not it is significant, so "no other metric" would be false. */
+    if (!has_paired_values(v))
         analysis_format_wrap(v->out, "Not compared: no replication has a value under both.");
+    else if (cost->len > 0)
+        analysis_format_wrap(v->out, analysis_print("It shows no benefit that is significant%s.",
+            has_small_difference(v) ? " and large enough to matter" : ""));
+    else
+        analysis_format_wrap(v->out, analysis_print("No metric is significantly better or worse%s.",
+            has_small_difference(v) ? " by enough to matter" : ""));
 }
 
 /* Write one list for each reason. */
