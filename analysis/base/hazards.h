@@ -16,7 +16,7 @@
     " OR text GLOB 'the backhaul of site*' OR text GLOB 'reassigned nodes lose their*'"     \
     " OR " ANALYSIS_IS_BYPASS " OR text GLOB 'the oracle is no ideal*'"                     \
     " OR text GLOB 'agents refused sessions at max-bindings*'"                              \
-    " OR text GLOB 'an agent took over the nodes*'"                                         \
+    " OR text GLOB 'an agent declared a working peer*'"                                     \
     " OR text GLOB 'most lost packets*' OR text GLOB 'the queue of a master*'"              \
     " OR text GLOB 'the policy takes capacities*' OR text GLOB 'packet gaps are rounded*')"
 
