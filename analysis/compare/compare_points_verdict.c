@@ -34,20 +34,22 @@ static char *points_with(const GPtrArray *points, guint policy, analysis_standin
     return g_string_free(out, FALSE);
 }
 
-/* Returns the reason for the first difference in the list `biased`, as text to follow that list. */
-static const char *first_bias(const GPtrArray *points, guint policy, const char *biased)
+/* Returns the reasons why differences of a policy are not counted, as text to follow their list.
+ * A single reason keeps its numbers. */
+static const char *bias_reasons(const GPtrArray *points, guint policy)
 {
+    g_autoptr(GString) reasons = g_string_new(NULL);
+    const char *reason = NULL;
+    guint n = 0;
     ANALYSIS_EACH(const analysis_point, point, points)
         ANALYSIS_EACH(const analysis_compared, m, point->c->metrics) {
             if (analysis_standing_of(point->c, m, policy) != ANALYSIS_FLATTERED)
                 continue;
-            const char *at = analysis_point_name(point);
-            const char *reason = analysis_flattered(point->c, m, policy);
-            return strcmp(biased, analysis_print("%s at %s", m->words, at)) == 0
-                ? analysis_print(", since %s", reason)
-                : analysis_print(". At %s, %s is not counted because %s", at, m->words, reason);
+            reason = analysis_flattered(point->c, m, policy);
+            analysis_list_bias(reasons, reason);
+            n++;
         }
-    return "";
+    return n == 0 ? "" : analysis_print(", since %s", n == 1 ? reason : reasons->str);
 }
 
 /* Might the difference matter, although no test has shown it? */
@@ -140,7 +142,7 @@ void analysis_points_verdict(const GPtrArray *points, guint policy, GString *out
         g_string_append_printf(out, "Worse: %s.\n", worse);
     if (*biased)
         g_string_append_printf(out, "Not counted: %s%s.\n", biased,
-                               first_bias(points, policy, biased));
+                               bias_reasons(points, policy));
     bool any = *better || *worse || *biased;
     if (*open)
         g_string_append_printf(out, "The replications (%s) do not decide %s. The largest "
