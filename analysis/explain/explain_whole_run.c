@@ -37,16 +37,18 @@ static void add_other_failures(analysis_results *r, int64_t run_id,
 {
     enum { MOST_NAMED = 3 };
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, 0, story->self->name,
-        "SELECT began_ns / 1e9, ended_ns / 1e9 FROM failure JOIN node USING (run_id, node_id)"
-        " WHERE run_id = ?1 AND node.name = ?3 ORDER BY began_ns");
+        "SELECT began_ns / 1e9, ended_ns / 1e9, failure.kind = 'leave' FROM failure"
+        " JOIN node USING (run_id, node_id) WHERE run_id = ?1 AND node.name = ?3 ORDER BY began_ns");
     guint periods = 0;
     while (analysis_row(r, s)) {
         const double from_s = sqlite3_column_double(s, 0);
         if ((story->failure && story->failure->began_s == from_s) || periods++ >= MOST_NAMED)
             continue;
         if (periods == 1)
-            g_string_append_printf(out, "%s was out of service", story->self->name);
-        g_string_append_printf(out, "%s from %s to %s", periods > 1 ? "," : "",
+            g_string_append_printf(out, "%s was", story->self->name);
+        g_string_append_printf(out, "%s %s from %s to %s", periods > 1 ? "," : "",
+                               sqlite3_column_int(s, 2) ? "draining or shut down"
+                                                        : "out of service",
                                analysis_time_text(story->clock_s, from_s, -1),
                                sqlite3_column_type(s, 1) == SQLITE_NULL ? "the end"
                                : analysis_time_text(story->clock_s, sqlite3_column_double(s, 1),
