@@ -38,7 +38,8 @@ static void add_other_failures(analysis_results *r, int64_t run_id,
     enum { MOST_NAMED = 3 };
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, 0, story->self->name,
         "SELECT began_ns / 1e9, ended_ns / 1e9, failure.kind = 'leave' FROM failure"
-        " JOIN node USING (run_id, node_id) WHERE run_id = ?1 AND node.name = ?3 ORDER BY began_ns");
+        " JOIN node USING (run_id, node_id) WHERE run_id = ?1 AND node.name = ?3"
+        " ORDER BY began_ns");
     guint periods = 0;
     while (analysis_row(r, s)) {
         const double from_s = sqlite3_column_double(s, 0);
