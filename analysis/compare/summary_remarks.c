@@ -11,6 +11,7 @@
 #include "analysis/base/probes.h"
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
+#include "analysis/base/transient.h"
 
 static void put_incomplete(analysis_results *r, const char *ids, GString *out)
 {
@@ -42,6 +43,9 @@ static void put_summary_notes(analysis_results *r, const char *ids, const analys
     const char *coarse = style->brief ? analysis_outage_accuracy_note(r, ids) : NULL;
     if (coarse)
         g_ptr_array_insert(notes, 0, g_strdup_printf("%c%s", g_ascii_tolower(*coarse), coarse + 1));
+    const char *transient = analysis_transient_note(r, ids);
+    if (transient)
+        g_ptr_array_add(notes, g_strdup(transient));
     const char *changed = analysis_changed_defaults_note(r, ids);
     if (changed)
         g_ptr_array_add(notes, g_strdup_printf("%c%s", g_ascii_tolower(*changed), changed + 1));

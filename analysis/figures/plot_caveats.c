@@ -13,6 +13,7 @@
 #include "analysis/base/probes.h"
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
+#include "analysis/base/transient.h"
 #include "analysis/figures/plot_draw.h"
 
 
@@ -22,6 +23,13 @@ void analysis_plot_tell_fewer(analysis_plot *p, size_t values, size_t most, cons
         analysis_plot_warn(p, "%s: no value", label);
     else if (values < most)
         analysis_plot_warn(p, "%s: only %zu replication%s", label, values, values == 1 ? "" : "s");
+}
+
+void analysis_plot_tell_transient(analysis_plot *p)
+{
+    const char *note = analysis_transient_note(p->results, p->ids);
+    if (note)
+        analysis_plot_warn(p, "%c%s", g_ascii_toupper(*note), note + 1);
 }
 
 void analysis_plot_tell_load_method(analysis_plot *p)

@@ -1,0 +1,18 @@
+/* Notices a warm-up that is too short: the queues that formed at the start of a run were still
+ * draining when the measurement began. A policy then looks worse than it is in the steady state.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/base/results.h"
+
+/* False if the run has a failure, a new agent or falling demand. These also empty queues, which a
+ * longer warm-up would only hide. */
+bool analysis_has_constant_conditions(analysis_results *results, int64_t run_id);
+
+/* Does the transient affect these replications ("1, 2") of one policy and sweep point? */
+bool analysis_has_transient(analysis_results *results, const char *ids);
+
+/* Returns a note that names the affected policies and sweep points among any runs, or NULL. It
+ * begins in lower case. Do not free it. */
+const char *analysis_transient_note(analysis_results *results, const char *ids);
