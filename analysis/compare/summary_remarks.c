@@ -130,8 +130,11 @@ static const char *breakdown_words(analysis_results *r, const char *ids)
 void analysis_summary_remarks(analysis_results *r, const GPtrArray *groups, const char *ids,
                               const analysis_style *style, GString *out)
 {
-    if (!style->brief)
+    if (!style->brief) {
+        if (analysis_scale_of(r, ids) <= 1)     /* A sample has no balance of nodes. */
+            put_sentence_if_any(analysis_weighted_nodes_note(r, ids, "jain_mn"), out);
         put_sentence_if_any(analysis_estimate_note(r, ids), out);
+    }
     put_idle_remarks(r, groups, out);
     if (!style->brief)
         put_repeated_failures(r, ids, out);

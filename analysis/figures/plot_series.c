@@ -237,6 +237,8 @@ double analysis_plot_bound_reach(const analysis_plot *p, const analysis_runs *ru
 
 const char *analysis_plot_qualified(analysis_plot *p, const char *metric, const char *label)
 {
+    if (analysis_weighted_nodes_note(p->results, p->ids, metric))
+        return analysis_print("%s (per unit of capacity)", label);
     const bool is_partial = g_str_has_prefix(metric, "delay") && analysis_any(p->results,
         "SELECT 1 FROM note WHERE run_id IN (%s) AND " ANALYSIS_IS_BYPASS, p->ids);
     return is_partial ? analysis_print("%s (without packets that bypass the agents)", label)
