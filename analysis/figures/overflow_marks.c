@@ -28,6 +28,16 @@ bool analysis_plot_has_overflows(analysis_plot *p, const char *ids)
                         ids, LEAST_BYTES);
 }
 
+/* On a long time axis, rare drops merge into a solid bar. */
+static void tell_overflow_resolution(analysis_plot *p, const analysis_agent_samples *agent,
+                                     double least_s)
+{
+    const analysis_load_sample *first = &g_array_index(agent->samples, analysis_load_sample, 0);
+    const double mark_s = fmax(least_s, agent->samples->len > 1 ? first[1].t_s - first->t_s : 0);
+    if (mark_s >= 2)
+        analysis_plot_note(p, "A single dropped packet makes a red mark of %.0f s", mark_s);
+}
+
 int analysis_plot_mark_overflows(analysis_plot *p, int64_t run_id,
                                  const analysis_agent_samples *agent, double from_s, double to_s)
 {
@@ -52,6 +62,7 @@ int analysis_plot_mark_overflows(analysis_plot *p, int64_t run_id,
     if (isnan(began_s))
         return 0;
     put_overflow_mark(p, marks++, began_s, ended_s);
+    tell_overflow_resolution(p, agent, least_s);
     return marks;
 }
 

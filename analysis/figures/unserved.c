@@ -244,6 +244,9 @@ static void fill_unserved_lane(analysis_plot *p, const analysis_unserved *u,
                                                 lane->values[first]}, 3);
         first = end;
     }
+    const double step_s = (u->to_s - u->from_s) / STEPS;
+    if (lane->most > 0 && step_s >= 2)
+        analysis_plot_note(p, "Lanes below a panel show the largest value in each %.0f s", step_s);
     if (lane->most == 0)
         analysis_plot_add(p, "plot NaN notitle");
     else
