@@ -110,6 +110,9 @@ static double tolerated_share(const analysis_metric_row *row)
 static double censored_limit(const omission *o, const analysis_metric_row *row,
                              const analysis_means *means)
 {
+    /* A single failed reassignment may have caused the longest outage. */
+    if (strcmp(o->omitted, "moves_failed") == 0)
+        return 0;
     const double usual = fmax(tolerated_share(row), o->matters);
     if (strcmp(row->name, "loss_ratio") != 0 && strcmp(row->name, "lost_packets") != 0)
         return usual;
