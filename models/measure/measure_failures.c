@@ -133,6 +133,8 @@ static void count_bound_nodes(const model_measure *m, failed *x)
     const model_places *places = m->setup.places;
     if (!places || !places->virtual_agents) {
         x->nodes_bound = m->failures->agents[x->what->agent].bound;
+        x->orphans = m->failures->agents[x->what->agent].registered;
+        x->had_orphans = x->orphans > 0;
         return;
     }
     x->has_groups = true;
@@ -161,12 +163,42 @@ void model_measure_failed(model_measure *m, const model_failure *what)
     a->failing = true;
 }
 
+/* Does another agent that works serve each group whose master the failed agent was? */
+static bool has_failed_over(const model_measure *m, const failed *x)
+{
+    const model_places *places = m->setup.places;
+    for (uint32_t g = 0; x->has_groups && g < places->virtual_agents->n; g++) {
+        const uint32_t master = model_virtual_forwarder(places, g);
+        if ((x->groups >> g & 1) && (master == UINT32_MAX || !model_measure_in_service(m, master)))
+            return false;
+    }
+    return x->groups != 0;
+}
+
 void model_measure_returned(model_measure *m, uint32_t agent)
 {
     agent_failures *a = &m->failures->agents[agent];
+    failed *x = model_failed(m->failures, a->last);
+    x->ended_ns = sim_now(m->setup.net->engine);
+    x->fails_back = has_failed_over(m, x);
     a->failing = false;
     a->returning = true;
-    model_failed(m->failures, a->last)->ended_ns = sim_now(m->setup.net->engine);
+}
+
+/* A drain reassigns its nodes at the pace of drain-time, which is no failover. */
+double model_failures_takeover_s(const model_measure *m)
+{
+    const failed *last = NULL;
+    for (uint32_t k = 1; m->failures && k <= m->failures->all->len; k++) {
+        const failed *x = model_failed(m->failures, k);
+        if (x->what->kind == MODEL_FAILURE_LEAVE || !x->had_orphans)
+            continue;
+        if (!x->had_takeover || x->adopted_ns == 0)
+            return NAN;
+        if (!last || x->adopted_ns > last->adopted_ns)
+            last = x;
+    }
+    return last ? (double)(last->adopted_ns - last->began_ns) / 1e9 : NAN;
 }
 
 /* ---- How agents share the load -------------------------------------------------------------- */
@@ -191,7 +223,8 @@ static double mean_load(const model_measure *m, int64_t second, int64_t n, uint3
 }
 
 /* Compare the load of an agent that has returned with the mean, over whole seconds after the
- * return. */
+ * return. A burst must not pass for its share, so the share has to last until a whole load window
+ * has been seen. */
 static void follow_return(model_measure *m, int64_t second, uint32_t agent)
 {
     failed *x = model_failed(m->failures, m->failures->agents[agent].last);
@@ -202,11 +235,17 @@ static void follow_return(model_measure *m, int64_t second, uint32_t agent)
     double mean = mean_load(m, second, MIN(n, LOAD_WINDOW_S), agent, &own);
     if (mean <= 0)
         return;
-    x->compared_ns = (second + 1) * SIM_SECOND_NS - x->ended_ns;
-    if (x->share_ns < 0 && own >= SHARE * mean)
-        x->share_ns = x->compared_ns;
-    if (n >= LOAD_WINDOW_S)
-        x->overshoot = MAX(x->overshoot, own / mean);
+    const int64_t since_ns = (second + 1) * SIM_SECOND_NS - x->ended_ns;
+    if (own < SHARE * mean)
+        x->has_share_ns = 0;
+    else if (x->has_share_ns == 0)
+        x->has_share_ns = since_ns;
+    if (n < LOAD_WINDOW_S)
+        return;
+    x->compared_ns = since_ns;
+    x->overshoot = MAX(x->overshoot, own / mean);
+    if (x->share_ns < 0 && x->has_share_ns > 0)
+        x->share_ns = x->has_share_ns;
 }
 
 static void compare_survivors(model_measure *m, int64_t second)

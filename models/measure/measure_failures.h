@@ -16,10 +16,18 @@ typedef struct failed {
     uint32_t nodes_hit;             /* nodes that lost a packet because of the failure */
     uint32_t bound_hit;             /* nodes_hit that were registered with the agent */
     int64_t last_loss_ns;           /* see the metric recovery_time; 0: no packet was lost */
+    /* Its orphans are the nodes, measured or not, that were registered with the agent and still
+     * need another one. */
+    uint32_t orphans;
+    bool had_orphans, had_takeover;
+    int64_t adopted_ns;             /* when an agent in service got the last orphan; 0: none did */
+    bool fails_back;                /* other agents were the masters of its groups at its return */
     balance survivors;              /* load of the serving agents, if at least two */
     /* from the agent's return until its load reaches SHARE of the mean; -1: not seen */
     int64_t share_ns;
-    /* from the agent's return until its load was last compared with that of others; 0: never */
+    int64_t has_share_ns;           /* likewise, until it last rose to SHARE; 0: it is below */
+    /* from the agent's return until its load was last compared with that of others over a whole
+     * load window; 0: never */
     int64_t compared_ns;
     /* the agent's largest load after its return, over the mean of all serving agents; -1: not
      * measured */
@@ -58,6 +66,7 @@ typedef struct node_failures {
     /* the failure that has made the node switch, or during which its binding has expired, since
      * the node last registered; or 0 */
     uint32_t displaced_by;
+    uint32_t orphaned_by;           /* the last failure whose orphan the node has ceased to be */
     bool rejected;                  /* by an agent, since the node last registered */
     bool has_unattributed_streak;   /* see the metric failure_nodes_unattributed */
     bool watched;                   /* has flows that are measured */
@@ -69,6 +78,7 @@ typedef struct agent_failures {
     bool failing;
     bool returning;                 /* the agent is back, and no agent has failed since */
     uint32_t bound;                 /* watched nodes registered with the agent */
+    uint32_t registered;            /* all nodes registered with the agent */
     int64_t bu_second;              /* second for which bu_now counts Binding Updates */
     uint32_t bu_now, bu_peak;
     uint32_t storm_packets;         /* longest queue of the storm before the warm-up ended */
@@ -104,6 +114,8 @@ static inline failed *model_failed(const struct failures *f, uint32_t number)
 /* measure_outages.c */
 
 void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *trace);
+/* An agent has created a binding for the node. */
+void model_failures_bound(model_measure *m, uint32_t node, uint32_t agent);
 /* A packet was lost, perhaps by a failure. is_by_old_agent: see model_measure_lost_by_move. */
 void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packet, unsigned cause,
                          bool is_by_old_agent);
@@ -122,6 +134,8 @@ void model_failures_free(model_measure *m);
 void model_failures_warm(model_measure *m);
 /* Call this when all agents were measured for a second. */
 void model_failures_second(model_measure *m, int64_t second);
+/* The metric takeover_time, or NAN. */
+double model_failures_takeover_s(const model_measure *m);
 /* Write the rows that are still missing: of failures, their storms, and outages that have not
  * ended. */
 void model_failures_rows(model_measure *m);

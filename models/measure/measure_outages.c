@@ -7,6 +7,7 @@
 #include "models/hosts/mn_host.h"
 #include "models/hosts/transfers.h"
 #include "models/measure/serving.h"
+#include "models/systems/haha_host.h"
 
 #define NOT_COUNTED UINT32_MAX
 #define PAUSE_NS SIM_SECOND_NS
@@ -43,8 +44,12 @@ static void bind_to(struct failures *f, node_failures *n, uint16_t agent)
         f->agents[n->now.agent].bound--;
     if (n->watched && agent != NO_AGENT)
         f->agents[agent].bound++;
-    if (n->now.agent != NO_AGENT)
+    if (agent != NO_AGENT)
+        f->agents[agent].registered++;
+    if (n->now.agent != NO_AGENT) {
+        f->agents[n->now.agent].registered--;
         n->before = (stay){n->now.agent, n->now.from, f->all->len};
+    }
     n->now = (stay){agent, f->all->len, 0};
 }
 
@@ -68,10 +73,42 @@ static uint32_t not_over(const struct failures *f, const node_failures *n, uint1
     if (agent == NO_AGENT)
         return 0;
     const agent_failures *a = &f->agents[agent];
+    /* A failback is a reassignment after the agent's return, and so a cause of its own. */
+    if (a->last && model_failed(f, a->last)->fails_back)
+        return 0;
     if (a->last > n->seen)
         return a->last;
     /* A node that has registered with the VRRP group since then has reached another master. */
     return a->failing && (!model_failed(f, a->last)->has_groups || was_sound(f)) ? a->last : 0;
+}
+
+/* ---- The nodes that a failure leaves without an agent ------------------------------------ */
+
+/* The node needs no takeover any more. Returns the failure whose orphan it was, or NULL. */
+static failed *release_orphan(struct failures *f, node_failures *n)
+{
+    const uint32_t failure = n->agent == NO_AGENT ? 0 : f->agents[n->agent].last;
+    failed *x = failure > n->orphaned_by ? model_failed(f, failure) : NULL;
+    if (!x || x->has_groups || !was_bound(n, x, failure))
+        return NULL;
+    n->orphaned_by = failure;
+    x->orphans--;
+    return x;
+}
+
+/* An isolated agent takes over the nodes of its peers, but does not serve them. */
+void model_failures_bound(model_measure *m, uint32_t node, uint32_t agent)
+{
+    if (!m->setup.places || !model_measure_in_service(m, agent))
+        return;
+    node_failures *n = &m->failures->nodes[node];
+    const bool is_takeover = model_haha_is_taking_over(&m->setup.places->agents[agent]);
+    failed *x = release_orphan(m->failures, n);
+    if (!x)
+        return;
+    x->had_takeover = x->had_takeover || is_takeover;
+    if (x->orphans == 0 && (is_takeover || x->ended_ns == SIM_NEVER))
+        x->adopted_ns = sim_now(m->setup.net->engine);
 }
 
 /* ---- Which failure caused a loss ------------------------------------------------------- */
@@ -412,6 +449,7 @@ static void cut_short(model_measure *m, uint32_t node)
 
 void model_failures_gone(model_measure *m, uint32_t node)
 {
+    release_orphan(m->failures, &m->failures->nodes[node]);
     bind_to(m->failures, &m->failures->nodes[node], NO_AGENT);
     cut_short(m, node);
     m->failures->nodes[node].gone = true;
@@ -434,6 +472,7 @@ static void node_registered(struct failures *f, node_failures *n, uint16_t agent
     } else if (agent == n->left) {
         n->left = NO_AGENT;
     }
+    release_orphan(f, n);
     bind_to(f, n, agent);
     n->agent = agent;
     n->target = NO_AGENT;
@@ -462,8 +501,10 @@ void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *tra
             n->displaced_by = failure_during(m, node, trace->now_ns, trace->now_ns);
         break;
     case MIP6_TRACE_MN_DEREGISTERED:
-        if (model_measure_is_at_home(m, node))
+        if (model_measure_is_at_home(m, node)) {
             close_streaks(m, node);
+            release_orphan(f, n);
+        }
         if (peer == n->agent)
             n->agent = NO_AGENT;
         if (peer == n->now.agent)
