@@ -73,9 +73,8 @@ bool analysis_master_lacked_binding(analysis_results *r, int64_t run_id,
 GHashTable *analysis_read_failure_outages(analysis_results *results, int64_t run_id)
 {
     GHashTable *outages = g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)g_array_unref);
-    g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
-        "SELECT mn_id, o.began_ns / 1e9, o.ended_ns / 1e9 FROM failure f JOIN outage o"
-        " USING (run_id, failure) WHERE run_id = %" G_GINT64_FORMAT " AND kind <> 'leave'", run_id);
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, run_id,
+        "SELECT mn_id, began_ns / 1e9, ended_ns / 1e9 FROM outage WHERE run_id = ?1");
     while (analysis_row(results, s)) {
         gpointer node = GINT_TO_POINTER(sqlite3_column_int(s, 0));
         const analysis_period period = {sqlite3_column_double(s, 1), sqlite3_column_double(s, 2)};

@@ -53,6 +53,11 @@ static bool is_reassignment(const analysis_service *next)
     return next && (next->decider || g_strcmp0(next->event, "move") == 0);
 }
 
+static bool is_drain_gap(const service_gap *gap)
+{
+    return g_strcmp0(gap->trouble, "agent-left") == 0 && is_reassignment(gap->next);
+}
+
 /* Is the node without service in this second because of a failure? A node that leaves home turns
  * to its last agent, which may have failed in the meantime. */
 static bool is_failure_gap(const analysis_evidence *e, const analysis_node_story *story,
@@ -68,9 +73,7 @@ static bool is_failure_gap(const analysis_evidence *e, const analysis_node_story
     if (away_s > 0)
         return away_s < second + 1 && (!gap->next || second < gap->next->from_s) &&
                analysis_was_out(e, gap->before->agent_id, first_attempt);
-    const bool is_drained = g_strcmp0(gap->trouble, "agent-left") == 0 &&
-                            is_reassignment(gap->next);
-    return gap->trouble && g_str_has_prefix(gap->trouble, "agent-") && !is_drained;
+    return gap->trouble && g_str_has_prefix(gap->trouble, "agent-") && !is_drain_gap(gap);
 }
 
 /* Is the node changing its agent in this second? A reassignment explains losses during the whole
@@ -313,7 +316,9 @@ static analysis_reason infer_reason(const analysis_evidence *e, const analysis_n
                                     const analysis_loss_row *row)
 {
     const service_gap gap = gap_at(story, row->second);
-    const bool in_outage = analysis_is_in_failure_outage(e->outages, story->id, row->second);
+    /* The outage of a node that a draining agent reassigns is that of the reassignment. */
+    const bool in_outage = !is_drain_gap(&gap) &&
+                           analysis_is_in_failure_outage(e->outages, story->id, row->second);
     const bool starts = is_starting(story, row);
     if (!in_outage && story->left_s > 0 && row->second + 1 > story->left_s)
         return ANALYSIS_REASON_LEFT;
