@@ -163,6 +163,8 @@ class Run {
         const absence = this.absenceAt(agent, t), load = this.loadText(agent, t);
         if (absence === 'drain')
             return this.servesAny(agent, t) ? `draining, ${load}` : 'drained';
+        if (absence === 'failed')
+            return {hang: 'hung', isolate: 'isolated'}[this.failures.kind[this.failureAt(agent, t)]] ?? absence;
         return absence ?? (agent.capacity ? `${load} of ${agent.capacity_text}` : load);
     }
 
