@@ -58,14 +58,15 @@ static GArray *changed_keys_of(analysis_results *r, const char *ids)
         "SELECT key, value, policy, min(run_id) FROM run JOIN run_param USING (run_id)"
         " WHERE run_id IN (SELECT min(run_id) FROM run WHERE run_id IN (%s)"
         "  GROUP BY policy, config_sha256) AND key GLOB 'policy.*' AND key <> 'policy.name'"
-        " AND policy NOT GLOB 'static-dhaad*' AND policy NOT GLOB 'oracle*'"
         " GROUP BY policy, key HAVING count(DISTINCT value) = 1 ORDER BY key, 4", ids);
     while (analysis_row(r, s)) {
         const char *key = analysis_column(s, 0), *value = analysis_column(s, 1);
         const char *policy = analysis_column(s, 2);
-        if (!key || !value || !policy || analysis_is_in_label(key, value, policy))
+        const int64_t run_id = sqlite3_column_int64(s, 3);
+        if (!key || !value || !policy || analysis_is_in_label(key, value, policy) ||
+            analysis_is_idle_profile(r, run_id, key))
             continue;
-        g_autofree char *usual = known.of(r, sqlite3_column_int64(s, 3), key);
+        g_autofree char *usual = known.of(r, run_id, key);
         if (usual && g_strcmp0(usual, value) != 0)
             add_changed_key(all, analysis_print("%s = %s", key, value), policy);
     }

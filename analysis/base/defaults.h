@@ -25,6 +25,5 @@ bool analysis_is_idle_profile(analysis_results *results, int64_t run_id, const c
 
 /* A label such as fair:safe suggests the policy's defaults. If these runs ("1, 2") changed some,
  * returns "Changed defaults: policy.margin = 40 % (fair:safe)", without a full stop; otherwise
- * NULL. A key that varies among the runs of a policy is omitted, since labels name it. So are
- * static-dhaad and the oracle, which have no rule to tune. */
+ * NULL. A key that varies among the runs of a policy is omitted, since labels name it. */
 const char *analysis_changed_defaults_note(analysis_results *results, const char *ids);
