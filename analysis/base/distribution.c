@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
-#include "analysis/base/losses.h"
 #include "analysis/base/samples.h"
 
 /* The values of one agent in a window, or in a whole run. A value of NAN is not ranked. */
@@ -527,7 +526,8 @@ analysis_distribution *analysis_distribution_during(analysis_results *r, const a
     collector_finish(&c);
     const analysis_sample overloaded = analysis_metric(r, runs, "overloaded_share");
     c.d->overloaded = overloaded.n == runs->run_ids->len ? overloaded.mean : NAN;
-    c.d->unserved = analysis_loss_share(r, runs->ids, ANALYSIS_WITHOUT_AGENT);
+    const analysis_sample unserved = analysis_metric(r, runs, "loss_before_agent");
+    c.d->unserved = unserved.n > 0 ? unserved.mean : 0;
     return c.d;
 }
 

@@ -67,7 +67,7 @@ typedef struct analysis_distribution {
     const char *absent;         /* name of the agent that was out of service, if only one was */
     /* has_left is false if agents were absent only at first, before a time in which all served. */
     bool has_left;
-    double unserved;            /* share of the packets that found no agent, and so add no load */
+    double unserved;            /* share of the packets lost before an agent, which add no load */
     /* The remaining values are means over windows, or NAN if there are no windows. If `limited` is
      * false, loads are in bit/s, and all agents have the same weight. */
     analysis_sample highest, lowest;    /* of all agents, whatever their pools; a value per run */

@@ -100,16 +100,6 @@ analysis_sample analysis_loss_value(analysis_results *r, const analysis_runs *ru
     return analysis_total(r, runs, "loss", "application_loss", "packets");
 }
 
-double analysis_loss_share(analysis_results *r, const char *ids, const char *condition)
-{
-    if (!analysis_has_table(r, "measured_loss"))
-        return 0;
-    return analysis_number(r,
-        "SELECT coalesce(avg((SELECT total(packets) FROM measured_loss l WHERE l.run_id = m.run_id"
-        "  AND %s) / value), 0) FROM metric m"
-        " WHERE run_id IN (%s) AND name = 'sent_packets' AND node_id IS NULL", condition, ids);
-}
-
 void analysis_loss_json(const analysis_loss *line, GString *out)
 {
     analysis_json_text(out, "cause", line->cause);

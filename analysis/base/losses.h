@@ -25,9 +25,6 @@ GPtrArray *analysis_losses(analysis_results *results, const char *ids);
 /* Lost packets in each run, for one line of the table. The warm-up counts, too. */
 analysis_sample analysis_loss_value(analysis_results *results, const analysis_runs *runs,
                                    const analysis_loss *line);
-/* The share of the packets sent after the warm-up that were lost for the causes which an SQL
- * condition on `cause` selects, as a mean of the runs. 0 if the runs did not record the causes. */
-double analysis_loss_share(analysis_results *results, const char *ids, const char *condition);
 /* Write the members `cause` and `words` of a JSON object. */
 void analysis_loss_json(const analysis_loss *line, GString *out);
 /* Counts the runs whose longest queue after the warm-up was full, so that their peak queue shows
