@@ -7,6 +7,8 @@
 
 /* A condition on table `note`: the note says that many packets of the run bypassed the agents. */
 #define ANALYSIS_IS_BYPASS "text GLOB 'delays are those of tunnelled*'"
+/* Another condition on table `note`. A sample has this note, but no counts of rejections. */
+#define ANALYSIS_IS_REJECTION "text GLOB 'agents refused sessions at max-bindings*'"
 
 /* A condition on table `note`. These are the notes of models/hazards.c, and that of models/world.c
  * about nodes that a reassignment leaves without an agent. */
@@ -15,7 +17,7 @@
     " OR text GLOB 'the start may bias*' OR text GLOB 'the results are unreliable*'"        \
     " OR text GLOB 'the backhaul of site*' OR text GLOB 'reassigned nodes lose their*'"     \
     " OR " ANALYSIS_IS_BYPASS " OR text GLOB 'the oracle is no ideal*'"                     \
-    " OR text GLOB 'agents refused sessions at max-bindings*'"                              \
+    " OR " ANALYSIS_IS_REJECTION                                                            \
     " OR text GLOB 'an agent declared a working peer*'"                                     \
     " OR text GLOB 'most lost packets*' OR text GLOB 'the queue of a master*'"              \
     " OR text GLOB 'the policy takes capacities*' OR text GLOB 'packet gaps are rounded*')"

@@ -298,9 +298,7 @@ static void put_loss_lane(analysis_plot *p, const analysis_unserved *u, guint g)
 {
     const bool understates = !u->counts_failed &&
                              has_downloads(p->results, analysis_plot_run(p, g));
-    const char *id = analysis_print("%" G_GINT64_FORMAT, analysis_plot_run(p, g));
-    const char *heading = analysis_print("%spackets lost per second (traffic while recorded: %s%s)",
-                                         analysis_scale_of(p->results, id) > 1 ? "sampled " : "",
+    const char *heading = analysis_print("packets lost per second (traffic while recorded: %s%s)",
                                          analysis_format_count(ceil(u->runs[g].mean_packets)),
                                          understates ? "; stalled downloads send few" : "");
     begin_unserved_lane(p, u, heading, ceil(u->loss_top), g + 1 == p->shown);
