@@ -3,12 +3,16 @@
 #include "analysis/base/outage_mix.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/base/metrics.h"
 
 /* The mix of outages explains a difference between two means only if less than this share of the
  * difference remains after correcting for the mix. */
 static const double MOST_REMAINING = 0.25;
+
+static const char UNLIKE_FAILURES[] =
+    "the runs differ in which failures cause their outages (compare one failure at a time)";
 
 typedef struct outage_sum {
     double n, seconds;
@@ -81,12 +85,11 @@ static bool is_diluted(outage_sum more, outage_sum fewer)
     return mean_gain > ANALYSIS_TRIFLE_PERCENT / 100.0 && total_gain < MOST_REMAINING * mean_gain;
 }
 
-/* Returns the mean of the runs' mean outages, as tables show it. It may order two sets of runs
- * differently from the mean of their pooled outages. */
-static double tabulated_mean_s(analysis_results *results, const char *ids)
+/* Returns the mean of the runs' values, as tables show it. It may order two sets of runs
+ * differently from the same statistic of their pooled outages. */
+static double tabulated_s(analysis_results *results, const char *ids, const char *metric)
 {
-    return analysis_metric(results, &(analysis_runs){.ids = (char *)ids},
-                           "failure_outage_mean").mean;
+    return analysis_metric(results, &(analysis_runs){.ids = (char *)ids}, metric).mean;
 }
 
 const char *analysis_outage_mix_reason(analysis_results *results, const char *ids,
@@ -95,11 +98,39 @@ const char *analysis_outage_mix_reason(analysis_results *results, const char *id
     if (!analysis_has_table(results, "outage"))
         return NULL;
     if (failures_decide(results, ids, other_ids))
-        return "the runs differ in which failures cause their outages (compare one failure at a "
-               "time)";
+        return UNLIKE_FAILURES;
     const outage_sum own = outages_per_run(results, ids);
     const outage_sum other = outages_per_run(results, other_ids);
-    const bool is_own_lower = tabulated_mean_s(results, ids) < tabulated_mean_s(results, other_ids);
+    const bool is_own_lower = tabulated_s(results, ids, "failure_outage_mean") <
+                              tabulated_s(results, other_ids, "failure_outage_mean");
     return (is_own_lower ? is_diluted(own, other) : is_diluted(other, own))
         ? "the lower mean comes with far more outages (compare failure_outages too)" : NULL;
+}
+
+/* A percentile is no weighted sum over the failures, so it cannot be standardised like the mean.
+ * Instead, at least one failure must show a fair part of the difference by itself. */
+const char *analysis_percentile_mix_reason(analysis_results *results, const char *ids,
+                                           const char *other_ids, const char *metric)
+{
+    const double rank = strcmp(metric, "failure_outage_median") == 0 ? 0.5
+                      : strcmp(metric, "failure_outage_p99") == 0 ? 0.99 : 0;
+    if (rank == 0 || !analysis_has_table(results, "outage"))
+        return NULL;
+    const double own_s = tabulated_s(results, ids, metric);
+    const double difference_s = tabulated_s(results, other_ids, metric) - own_s;
+    if (!(fabs(difference_s) > ANALYSIS_TRIFLE_PERCENT / 100.0 * own_s))
+        return NULL;
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
+        "WITH ranked AS (SELECT run_id, failure, (ended_ns - began_ns) / 1e9 AS seconds,"
+        "  cume_dist() OVER (PARTITION BY run_id, failure ORDER BY ended_ns - began_ns) AS share"
+        "  FROM outage WHERE run_id IN (%s, %s)),"
+        " percentiles AS (SELECT run_id IN (%s) AS own, failure, min(seconds) AS seconds"
+        "  FROM ranked WHERE share >= %g GROUP BY run_id, failure)"
+        " SELECT avg(seconds) FILTER (WHERE NOT own) - avg(seconds) FILTER (WHERE own)"
+        " FROM percentiles GROUP BY failure", ids, other_ids, ids, rank);
+    guint failures = 0;
+    for (; analysis_row(results, s); failures++)
+        if (sqlite3_column_double(s, 0) / difference_s >= MOST_REMAINING)
+            return NULL;
+    return failures > 1 ? UNLIKE_FAILURES : NULL;
 }
