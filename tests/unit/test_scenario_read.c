@@ -379,7 +379,7 @@ Test(scenario_read, keys_of_a_replaced_choice_are_left_out_and_typed_ones_noted)
         const char *const *notes = sim_scenario_notes(config, &n);
         cr_assert_eq(n, typed);
         if (typed)
-            cr_assert_str_eq(notes[0], "[policy] dwell = 6 s (--set) is not used: static-dhaad has "
+            cr_assert_str_eq(notes[0], "[policy] dwell (--set) is not used: static-dhaad has "
                                        "no such key");
     }
     put("bad.ini", "[policy]\nname = hybrid:tuned\ndwel = 5 s\n");
