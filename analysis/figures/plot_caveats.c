@@ -1,6 +1,7 @@
 /* Warnings that figures share: where a value does not mean what it seems to, and where two values
  * cannot be compared. See plot_draw.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include <math.h>
 #include <string.h>
 
 #include "analysis/base/agent_limit.h"
@@ -141,7 +142,9 @@ const char *analysis_plot_full_tables(analysis_plot *p, int64_t run_id)
             text = analysis_print("%d agent%s reached max-bindings", agents, agents > 1 ? "s" : "");
         if (stale < 0.5)
             continue;
-        text = analysis_print("%s, with on average %.3g of %.3g bindings stale", text, stale, held);
+        text = analysis_print("%s, with on average %s of %s bindings stale", text,
+                              analysis_format_count(round(stale)),
+                              analysis_format_count(round(held)));
         analysis_plot_warn(p, "Stale bindings, whose nodes have left or use another agent, are not "
                               "drawn but count towards max-bindings until they expire");
     }
