@@ -19,7 +19,8 @@
     "|(home-agents\\.|home-agent .*\\.|site .*\\.agent-)queue-limit(-bytes)?|site .*\\.agents" \
     "|failure .*\\.(agent|kind|at|until)" \
     "|mobile-nodes\\.(count|scale|session-length|session-rate|crowd|crowd-start)" \
-    "|traffic( .*)?\\.(model|load|rate|node-rate|class|nodes|rates|zipf-exponent|start|stop))$"
+    "|traffic( .*)?\\.(model|load|rate|node-rate|class|site|nodes|rates|zipf-exponent" \
+    "|start|stop))$"
 
 /* Keys that are named even at their defaults, since they tell that their section exists. */
 #define DEFINING_KEYS \
