@@ -32,6 +32,13 @@ bool analysis_all_failures_idle(analysis_results *r, const char *run_ids)
         analysis_number(r, "SELECT min(" IDLE ") FROM failure f WHERE run_id IN (%s)", run_ids) > 0;
 }
 
+double analysis_unobserved_failures(analysis_results *r, const char *run_ids)
+{
+    return !counts_nodes(r) ? 0 : analysis_number(r,
+        "SELECT count(*) FROM failure f WHERE run_id IN (%s) AND nodes_bound = 0 AND nodes_hit = 0"
+        " AND NOT " IDLE, run_ids);
+}
+
 /* Returns the name of the agent that had forwarded most packets by began_ns, among those that do
  * not fail in these runs; or NULL. Free it with g_free. */
 static char *busiest_agent(analysis_results *r, const char *run_ids, int64_t began_ns)

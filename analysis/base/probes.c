@@ -3,6 +3,7 @@
 #include "analysis/base/probes.h"
 
 #include "analysis/base/format.h"
+#include "analysis/base/idle_failure.h"
 
 const char *analysis_probe_note(analysis_results *r, const char *ids)
 {
@@ -104,6 +105,14 @@ static const char *sparse_traffic_note(analysis_results *r, const char *ids)
                                       analysis_format_seconds(gap_s)) : NULL;
 }
 
+/* Joins two notes, either of which may be NULL. */
+static const char *both_notes(const char *first, const char *second)
+{
+    if (first && second)
+        return analysis_print("%s. %s", first, second);
+    return first ? first : second;
+}
+
 static const char *coarseness_note(analysis_results *r, const char *ids)
 {
     const char *sampled = sampling_note(r, ids), *sparse = sparse_traffic_note(r, ids);
@@ -129,20 +138,29 @@ static const char *attribution_note(analysis_results *r, const char *ids)
                           nodes, nodes == 1 ? "" : "s", policies);
 }
 
-static const char *with_attribution(analysis_results *r, const char *ids, const char *coarse)
+static const char *missed_failure_note(analysis_results *r, const char *ids)
 {
-    const char *omitted = attribution_note(r, ids);
-    if (coarse && omitted)
-        return analysis_print("%s. %s", coarse, omitted);
-    return coarse ? coarse : omitted;
+    const double missed = analysis_probe_note(r, ids) ? analysis_unobserved_failures(r, ids) : 0;
+    if (!(missed > 0))
+        return NULL;
+    const double all = analysis_number(r, "SELECT count(*) FROM failure WHERE run_id IN (%s)", ids);
+    return analysis_print("Outages were not measured%s: the failed agent served no node with probe "
+                          "traffic. Give that traffic to more nodes",
+                          missed < all ? analysis_print(" for %.0f of %.0f failures", missed, all)
+                                       : "");
+}
+
+const char *analysis_unmeasured_outages_note(analysis_results *r, const char *ids)
+{
+    return both_notes(attribution_note(r, ids), missed_failure_note(r, ids));
 }
 
 const char *analysis_outage_accuracy_note(analysis_results *r, const char *ids)
 {
-    return with_attribution(r, ids, coarseness_note(r, ids));
+    return both_notes(coarseness_note(r, ids), analysis_unmeasured_outages_note(r, ids));
 }
 
 const char *analysis_resolved_outages_note(analysis_results *r, const char *ids)
 {
-    return with_attribution(r, ids, sparse_traffic_note(r, ids));
+    return both_notes(sparse_traffic_note(r, ids), analysis_unmeasured_outages_note(r, ids));
 }

@@ -10,9 +10,12 @@
  * Otherwise NULL. */
 const char *analysis_probe_note(analysis_results *results, const char *ids);
 
-/* If packets were so sparse that the outages of some policy may be much longer than measured, if
- * fluid mode cannot resolve them, or if some interruptions could not be attributed, returns a note
- * that says so and gives the remedy, without a final full stop. Otherwise NULL. */
+/* If some interruptions could not be attributed, or a failed agent served only nodes without probe
+ * traffic, returns a note that says so and gives the remedy, without a final full stop. Otherwise
+ * NULL. */
+const char *analysis_unmeasured_outages_note(analysis_results *results, const char *ids);
+/* Like analysis_unmeasured_outages_note, but also says if packets were so sparse that the outages
+ * of some policy may be much longer than measured, or if fluid mode cannot resolve them. */
 const char *analysis_outage_accuracy_note(analysis_results *results, const char *ids);
 /* Like analysis_outage_accuracy_note, but without the note on fluid mode. It is for a table or
  * figure that omits the outages which fluid mode cannot resolve. */
