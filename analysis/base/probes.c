@@ -2,6 +2,7 @@
 
 #include "analysis/base/probes.h"
 
+#include "analysis/base/failback.h"
 #include "analysis/base/format.h"
 #include "analysis/base/idle_failure.h"
 
@@ -152,7 +153,8 @@ static const char *missed_failure_note(analysis_results *r, const char *ids)
 
 const char *analysis_unmeasured_outages_note(analysis_results *r, const char *ids)
 {
-    return both_notes(attribution_note(r, ids), missed_failure_note(r, ids));
+    const char *omitted = both_notes(attribution_note(r, ids), analysis_failback_note(r, ids));
+    return both_notes(omitted, missed_failure_note(r, ids));
 }
 
 const char *analysis_outage_accuracy_note(analysis_results *r, const char *ids)
