@@ -192,12 +192,15 @@ static double deviation_of_sample(const model_settings *s)
     return sqrt((1 - 1 / (double)s->mobile_nodes->scale) / sessions);
 }
 
-/* At full load, a normal deviation loses 0.4 times as much of the traffic on average. */
+/* At full load, a normal deviation loses 0.4 times as much of the traffic on average. It does not
+ * explain an agent that was several deviations above its capacity, however short the time. */
 static bool sample_explains_loss(const model_weaknesses *counts, const model_places *places)
 {
-    static const double NEGLIGIBLE_LOSS = 0.001, MEAN_EXCESS = 0.4;
-    const double most = MEAN_EXCESS * deviation_of_sample(places->run->settings);
-    return exceeds_share_of_traffic(counts->dropped_at_agents, places, NEGLIGIBLE_LOSS) &&
+    static const double NEGLIGIBLE_LOSS = 0.001, MEAN_EXCESS = 0.4, MOST_DEVIATIONS = 4;
+    const double deviation = deviation_of_sample(places->run->settings);
+    const double most = MEAN_EXCESS * deviation;
+    return counts->worst_overload < 1 + MOST_DEVIATIONS * deviation &&
+           exceeds_share_of_traffic(counts->dropped_at_agents, places, NEGLIGIBLE_LOSS) &&
            !exceeds_share_of_traffic(counts->dropped_at_agents, places, most);
 }
 

@@ -20,6 +20,7 @@ typedef struct model_weaknesses {
     uint64_t dropped_at_agents, dropped_at_links;           /* packets of flows, by full queues */
     uint64_t dropped_early;         /* those of them whose batch's step began in the warm-up */
     double early_steps_ns;          /* the length of that step, summed over these packets */
+    double worst_overload;          /* see model_measure_worst_overload */
     /* Reassignments from agent i to j, less those from j to i, at [i * agents + j]. Borrowed; it
      * has model_weaknesses_pairs elements. */
     int32_t *net_reassignments;

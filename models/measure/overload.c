@@ -2,6 +2,7 @@
  * every display of overload reads what is written here or in the metric overloaded_seconds.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include "models/measure/overload.h"
 #include "models/measure/recorders.h"
 
 static const model_metric rows[] = {
@@ -40,12 +41,16 @@ static void close_period(const model_measure *m, sim_row_overload *period)
     period->peak_load = 0;
 }
 
+double model_measure_worst_overload(const model_measure *m)
+{
+    return m->worst_overload;
+}
+
 static void extend_period(const model_measure *m, uint32_t agent, int64_t second,
                           sim_row_overload *period)
 {
     const model_measured_agent *of = &m->setup.agents[agent];
-    double load = 8 * (double)m->agents[agent].window_sum / LOAD_WINDOW_S /
-                  (double)of->server.capacity_bps;
+    double load = model_measure_window_load(m, agent);
     if (period->peak_load == 0)
         *period = (sim_row_overload){.node_id = of->id, .began_ns = second * SIM_SECOND_NS};
     period->ended_ns = (second + 1) * SIM_SECOND_NS;
