@@ -34,9 +34,11 @@ class Page {
         const {data} = this, limited = data.runs.filter(run => run.agents.some(agent => agent.capacity)).length;
         const scale = [...(limited ? [`0 to ${Math.round(data.laneTop * 100)} %; the line marks the capacity`] : []),
             ...(limited < data.runs.length ? [`${limited ? 'without a limit, ' : ''}0 to ${rate(data.runs[0].largest * data.laneTop)}`] : [])];
+        const hasShort = data.runs.some(run => run.overloadPeriods().some(period => isShort(data, period)));
         this.get('load-legend').replaceWith(this.legend(
             ['bar', loadColour(data, false), `highest load in each sample (${scale.join('; ')})`],
             ...(limited ? [['bar', loadColour(data, true), 'overload (load over the preceding 10 s)']] : []),
+            ...(hasShort ? [['thin', loadColour(data, true), 'short overload, widened']] : []),
             ['tick', '', 'nodes change their agent'],
             ['thin', 'var(--mark)', 'an agent fails or drains'], ['bar', '#80808050', 'warm-up']));
         this.get('speed').append(...SPEEDS.map(speed => element('option', {value: speed}, speed + ' \u00d7')));
@@ -65,7 +67,8 @@ class Page {
             ['dot', '', run.bypassed ? 'a node' : 'a node: the larger, the more traffic']);
         const cells = this.legend(run.run.fluid[0] ? ['', '', 'losses are not marked in fluid mode']
             : ['dot', 'var(--lost)', 'a packet of it is dropped in this second'],
-            ['dot hollow', '', 'it has no agent' + (run.expiries.node.length ? ', or its registration has expired' : '')]);
+            ['dot hollow', '', (run.home.cell.length ? 'it is at home and needs no agent, or ' : '') + 'it has no agent' +
+                (run.expiries.node.length ? ', or its registration has expired' : '')]);
         panel.element = element('section', {className: 'run'}, element('h2', {}, run.label), panel.now, agents, panel.agents,
             cells, panel.cells, panel.details);
         this.get('runs').append(panel.element);

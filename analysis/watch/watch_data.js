@@ -141,10 +141,17 @@ class Run {
         return i < 0 ? 0 : agent.load[i] / this.fullLoad(agent);
     }
 
-    /* Did the run measure overload at t, at any agent? One sample above the capacity is no overload. */
-    isOverloaded(t) {
-        const o = this.overloads;
-        return o.began.some((began, i) => began <= t && t < o.ended[i]);
+    /* The disjoint periods [from, to] in which the run measured overload at any agent. */
+    overloadPeriods() {
+        const o = this.overloads, periods = [];
+        for (const [from, to] of o.began.map((began, i) => [began, o.ended[i]]).sort((a, b) => a[0] - b[0])) {
+            const last = periods[periods.length - 1];
+            if (last && from <= last[1])
+                last[1] = Math.max(last[1], to);
+            else
+                periods.push([from, to]);
+        }
+        return periods;
     }
 
     /* "62 %". An agent without a capacity limit has no utilisation, so its load is a rate. */

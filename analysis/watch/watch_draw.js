@@ -50,16 +50,29 @@ function agentColour(colours, i) {
 const LANE = 58, BAR = 32, TIMES = 18;          /* heights of a lane, of its highest bar, of the time axis */
 const TIMES_GAP = 8;                            /* keeps the ticks of the last lane apart from those of the axis */
 
+/* Is the period too short to be seen in a lane at its true width? */
+function isShort(data, [from, to]) {
+    return to - from < data.end / 1000;
+}
+
+/* The band has the true width of each period. Widened marks merge on a long time axis, so they are kept thin. */
+function drawOverloads(data, run, c, floor, x) {
+    c.fillStyle = loadColour(data, true);
+    for (const [from, to] of run.overloadPeriods()) {
+        c.fillRect(x(from), floor - BAR - 3, x(to) - x(from), BAR + 3);     /* the highest bar does not hide it */
+        if (isShort(data, [from, to]))
+            c.fillRect(x(from), floor - BAR - 3, 1.5, 3);
+    }
+}
+
 /* A lane is drawn once for each width, and drawLanes caches the picture. */
 function drawLane(data, run, c, top, width, colours) {
     const times = run.agents.length ? run.agents[0].t : [];
     const most = data.laneTop, x = t => t / data.end * width, floor = top + LANE - 9;
+    drawOverloads(data, run, c, floor, x);
+    c.fillStyle = loadColour(data, false);
     for (let i = 0, before = 0; i < times.length; before = times[i++]) {
         const height = run.highest[i] / most * BAR, wide = Math.max(x(times[i]) - x(before), .6);
-        c.fillStyle = loadColour(data, true);
-        if (run.isOverloaded((before + times[i]) / 2))
-            c.fillRect(x(before), floor - BAR - 3, wide, BAR + 3);   /* the highest bar does not hide it */
-        c.fillStyle = loadColour(data, false);
         c.fillRect(x(before), floor - height, wide, height);
     }
     c.fillStyle = '#80808050';
