@@ -26,6 +26,8 @@ static const char *const involved_keys[ANALYSIS_N_REASONS] = {
     [ANALYSIS_REASON_FLOOD] = DEFENCES,
     [ANALYSIS_REASON_BACKLOG] = OVERLOADS,
     [ANALYSIS_REASON_LONG_QUEUE] = OVERLOADS,
+    [ANALYSIS_REASON_QUEUED_START] = "With `signalling-priority = on` in [home-agents], signalling "
+                                     "does not wait behind data. " OVERLOADS,
     [ANALYSIS_REASON_LOST_ANSWER] = CHART,
     [ANALYSIS_REASON_LOST_UPDATE] = CHART,
     [ANALYSIS_REASON_UNANSWERED] = CHART,
@@ -33,8 +35,8 @@ static const char *const involved_keys[ANALYSIS_N_REASONS] = {
                                       "determine how long a node tries a failed agent.",
     [ANALYSIS_REASON_UNSYNCHRONISED] = "`lifetime` in [mobile-nodes] determines how soon a node "
                                        "renews its binding.",
-    [ANALYSIS_REASON_START] = "Each node or session loses packets until its first registration. "
-                              "Metrics exclude only those sent during `warm-up` in [scenario].",
+    [ANALYSIS_REASON_START] = "Metrics exclude the losses before a first registration only during "
+                              "`warm-up` in [scenario].",
     [ANALYSIS_REASON_ACCESS] = "`rate` and `queue-limit` in [access] limit the total traffic of "
                                "all nodes in a cell.",
     [ANALYSIS_REASON_CORRESPONDENT] = "`rate` and `queue-limit` in [correspondents] limit each "

@@ -189,6 +189,7 @@ analysis_evidence *analysis_evidence_new(analysis_results *r, int64_t run_id)
     read_failure_periods(e);
     e->handover_s = handover_latency_s(r, run_id);
     e->has_failover = analysis_run_has_failover(r, run_id);
+    e->has_priority = analysis_setting_is(r, run_id, "home-agents.signalling-priority", "on");
     e->split_brains = analysis_read_split_brains(r, run_id);
     e->outages = analysis_read_failure_outages(r, run_id);
     return e;

@@ -32,6 +32,7 @@ typedef struct analysis_evidence {
     GHashTable *signalling;
     GArray *threats;
     bool has_failover;
+    bool has_priority;          /* signalling does not wait behind data */
     GArray *split_brains;       /* analysis_period */
     GHashTable *outages;        /* as analysis_read_failure_outages returns them */
     GArray *failures;           /* the periods in which agents were out of service */
@@ -62,9 +63,10 @@ double analysis_nearest_overload(const analysis_evidence *e, int64_t agent, doub
 /* The share of this second that the agent spent on signalling. */
 double analysis_signalling_share(const analysis_evidence *e, int64_t agent, int64_t second);
 bool analysis_is_attacked(const analysis_evidence *e, bool by_flood, double second);
-/* Were packets at the agent waiting for a second or more, around this second? */
-bool analysis_had_long_queue(const analysis_evidence *e, int64_t agent, double second);
 enum { ANALYSIS_ANY_AGENT = -1 };
+/* Were packets at the agent, or at ANALYSIS_ANY_AGENT, waiting for a second or more, around this
+ * second? */
+bool analysis_had_long_queue(const analysis_evidence *e, int64_t agent, double second);
 /* Was the agent, or ANALYSIS_ANY_AGENT, out of service at any time of this period? */
 bool analysis_was_out(const analysis_evidence *e, int64_t agent, analysis_period period);
 /* Returns the reason for a loss on a full link at this kind of place, such as `access-router`. */

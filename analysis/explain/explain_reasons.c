@@ -348,6 +348,23 @@ static analysis_reason infer_reason(const analysis_evidence *e, const analysis_n
     return reason != ANALYSIS_REASON_OTHER ? reason : reason_of_state(e, story, row, switches);
 }
 
+/* Arrivals and departures lose few packets, unless a long queue delays the registration or holds
+ * packets until the node has gone. The run does not record which agents a new node asks. */
+static analysis_reason reason_with_long_queue(const analysis_evidence *e,
+                                              const analysis_node_story *story,
+                                              const analysis_loss_row *row, analysis_reason reason)
+{
+    if (reason == ANALYSIS_REASON_START && !e->has_priority &&
+        analysis_had_long_queue(e, ANALYSIS_ANY_AGENT, row->second))
+        return ANALYSIS_REASON_QUEUED_START;
+    if (reason != ANALYSIS_REASON_LEFT || story->services->len == 0)
+        return reason;
+    const analysis_service *last = story->services->pdata[story->services->len - 1];
+    return strcmp(row->cause, "detached") == 0 &&
+           analysis_had_long_queue(e, last->agent_id, row->second)
+        ? ANALYSIS_REASON_LONG_QUEUE : reason;
+}
+
 analysis_reason analysis_explain_loss(analysis_evidence *e, const analysis_node_story *story,
                                       const analysis_loss_row *row)
 {
@@ -363,5 +380,5 @@ analysis_reason analysis_explain_loss(analysis_evidence *e, const analysis_node_
     if (find_reason(row->cause, &reason))
         return reason;
     analysis_read_node_evidence(e, story->id);
-    return infer_reason(e, story, row);
+    return reason_with_long_queue(e, story, row, infer_reason(e, story, row));
 }

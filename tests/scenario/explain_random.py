@@ -135,6 +135,10 @@ def check_evidence(run: Run, mn: int, loss: Json) -> None:
         "long-queue":
             "select 1 from ha_sample where ?1 and t_ns - ?2 between -4e9 and 2e9"
             " and queue_packets > 0",
+        "start-in-long-queue":
+            "select 1 from ha_sample where t_ns - ?2 between -4e9 and 2e9 and queue_packets > 0"
+            " and ?2 < ifnull((select min(t_ns) + 2e9 from event where mn_id = ?1"
+            " and kind = 'registered'), 9e18)",
         "left": event + "'mn-left'",
         "binding-not-synchronised":
             "select 1 from event where ?1 and t_ns < ?2 + 1e9 and kind = 'group-taken'",
