@@ -157,8 +157,7 @@ void model_measure_failed(model_measure *m, const model_failure *what)
                 .overshoot = -1, .window_open = true};
     count_bound_nodes(m, &x);
     g_array_append_val(f->all, x);
-    for (uint32_t i = 0; i < m->setup.n_agents; i++)
-        f->agents[i].returning = false;     /* the new failure would distort the measurement */
+    a->returning = false;
     a->last = f->all->len;
     a->failing = true;
 }
@@ -222,6 +221,15 @@ static double mean_load(const model_measure *m, int64_t second, int64_t n, uint3
     return serving > 1 ? sum / serving : 0;
 }
 
+/* Has a failure since the agent's return left no other agent in service? */
+static bool is_left_alone(const model_measure *m, const failed *x)
+{
+    for (uint32_t i = 0; i < m->setup.n_agents; i++)
+        if (i != x->what->agent && model_measure_in_service(m, i))
+            return false;
+    return model_failed(m->failures, m->failures->all->len)->began_ns >= x->ended_ns;
+}
+
 /* Compare the load of an agent that has returned with the mean, over whole seconds after the
  * return. A burst must not pass for its share, so the share has to last until a whole load window
  * has been seen. */
@@ -232,6 +240,13 @@ static void follow_return(model_measure *m, int64_t second, uint32_t agent)
     double own = 0;
     if (n <= 0 || !model_measure_in_service(m, agent))
         return;
+    if (x->share_ns < 0 && is_left_alone(m, x)) {
+        /* The agent now gets all the load, so it is unknown when it would have had its share. */
+        m->failures->agents[agent].returning = false;
+        x->compared_ns = 0;
+        x->overshoot = -1;
+        return;
+    }
     double mean = mean_load(m, second, MIN(n, LOAD_WINDOW_S), agent, &own);
     if (mean <= 0)
         return;

@@ -58,6 +58,7 @@ typedef struct node_failures {
     outage direction[2];
     uint32_t seen;                  /* how many failures had begun when the node last registered */
     uint16_t agent;                 /* the agent of the node's last registration */
+    uint32_t master;                /* under VRRP, the master of that group at the time */
     stay now, before;               /* the node's current registration, and the one before */
     uint16_t target;                /* agent to which the node must move, or NO_AGENT */
     int64_t switched_ns;            /* when the node was told to move there */
@@ -76,7 +77,7 @@ typedef struct node_failures {
 typedef struct agent_failures {
     uint32_t last;                  /* number of the agent's last failure, or 0 */
     bool failing;
-    bool returning;                 /* the agent is back, and no agent has failed since */
+    bool returning;                 /* the agent is back, and its load is compared with the mean */
     uint32_t bound;                 /* watched nodes registered with the agent */
     uint32_t registered;            /* all nodes registered with the agent */
     int64_t bu_second;              /* second for which bu_now counts Binding Updates */

@@ -8,6 +8,7 @@
 #include "models/hosts/transfers.h"
 #include "models/measure/serving.h"
 #include "models/systems/haha_host.h"
+#include "models/systems/virtual.h"
 
 #define NOT_COUNTED UINT32_MAX
 #define PAUSE_NS SIM_SECOND_NS
@@ -73,9 +74,6 @@ static uint32_t not_over(const struct failures *f, const node_failures *n, uint1
     if (agent == NO_AGENT)
         return 0;
     const agent_failures *a = &f->agents[agent];
-    /* A failback is a reassignment after the agent's return, and so a cause of its own. */
-    if (a->last && model_failed(f, a->last)->fails_back)
-        return 0;
     if (a->last > n->seen)
         return a->last;
     /* A node that has registered with the VRRP group since then has reached another master. */
@@ -113,10 +111,33 @@ void model_failures_bound(model_measure *m, uint32_t node, uint32_t agent)
 
 /* ---- Which failure caused a loss ------------------------------------------------------- */
 
-/* The failure of the node's agent, or of the agent to which it was told to move; otherwise 0. */
-static uint32_t unbound(const struct failures *f, const node_failures *n)
+/* The master of a VRRP group, or UINT32_MAX. */
+static uint32_t master_of(const model_measure *m, uint16_t group)
 {
+    const model_places *places = m->setup.places;
+    const bool is_group = places && places->virtual_agents && group < places->virtual_agents->n;
+    return is_group ? model_virtual_forwarder(places, group) : UINT32_MAX;
+}
+
+/* The failure after which the node's group has failed back, if the node has not registered since
+ * that failback; otherwise 0. */
+static uint32_t failed_back(const model_measure *m, const node_failures *n)
+{
+    const uint32_t master = master_of(m, n->agent);
+    const uint32_t failure = master == UINT32_MAX ? 0 : m->failures->agents[master].last;
+    const failed *x = failure ? model_failed(m->failures, failure) : NULL;
+    if (!x || !x->fails_back || !failed_for(x, n->agent))
+        return 0;
+    return failure > n->seen || master != n->master ? failure : 0;
+}
+
+/* The failure of the node's agent, or of the agent to which it was told to move; otherwise 0. */
+static uint32_t unbound(const model_measure *m, const node_failures *n)
+{
+    const struct failures *f = m->failures;
     uint32_t failure = not_over(f, n, n->agent);
+    if (!failure)
+        failure = failed_back(m, n);
     if (failure)
         return failure;
     failure = not_over(f, n, n->target);
@@ -163,7 +184,7 @@ static uint32_t failure_of(model_measure *m, uint32_t node, sim_id where,
     case MIP6_DROP_REPLAYED:        /* by ESP, after a takeover */
     case MIP6_DROP_UNKNOWN_SPI:
     case MODEL_CAUSE_NO_SA:
-        failure = unbound(f, &f->nodes[node]);
+        failure = unbound(m, &f->nodes[node]);
         return failure ? failure : stale(m, node, packet);
     case MIP6_DROP_NOT_ACCEPTED:
     case MODEL_CAUSE_DETACHED:
@@ -233,7 +254,7 @@ static uint32_t failure_of_streak(const model_measure *m, uint32_t node, const o
     const node_failures *n = &m->failures->nodes[node];
     const int64_t from_ns = MAX(o->streak_ns - HANDOVER_NS,
                                 n->target == NO_AGENT ? 0 : MIN(n->switched_ns, o->streak_ns));
-    uint32_t failure = unbound(m->failures, n);
+    uint32_t failure = unbound(m, n);
     if (!failure)
         failure = failure_during(m, node, from_ns, o->streak_ns + HANDOVER_NS);
     const bool has_lost_since = failure && (o->is_waiting ||
@@ -317,7 +338,7 @@ static void judge_streak(model_measure *m, uint32_t node, outage *o)
     note_interruption(m, node);
     const uint32_t failure = failure_of_streak(m, node, o);
     node_failures *n = &m->failures->nodes[node];
-    if (failure && (was_sound(m->failures) || unbound(m->failures, n)))
+    if (failure && (was_sound(m->failures) || unbound(m, n)))
         begin_outage(m, node, o, failure);
     else if (failure)
         n->has_unattributed_streak = true;
@@ -355,8 +376,11 @@ static void lose_to(model_measure *m, uint32_t node, unsigned direction, uint32_
         begin_outage(m, node, o, failure);
     }
     o->is_indirect = o->is_indirect && !is_direct;
-    if (!n->rejected && !o->is_indirect)
-        model_failed(m->failures, failure)->last_loss_ns = now;
+    failed *x = model_failed(m->failures, failure);
+    /* A node that a failback interrupts had already recovered from the failure. */
+    const bool is_failback = x->fails_back && o->began_ns > x->ended_ns;
+    if (!n->rejected && !o->is_indirect && !is_failback)
+        x->last_loss_ns = now;
     o->last_ns = now;
     o->served = false;
 }
@@ -491,6 +515,7 @@ void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *tra
     case MIP6_TRACE_MN_REGISTERED:
         close_streaks(m, node);
         node_registered(f, n, peer);
+        n->master = master_of(m, peer);
         break;
     case MIP6_TRACE_MN_EXPIRED:     /* the binding has expired at the node's last agent */
         bind_to(f, n, NO_AGENT);
