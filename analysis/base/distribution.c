@@ -73,13 +73,14 @@ static analysis_pool **make_pools(analysis_distribution *d, const GPtrArray *age
     analysis_pool **pools = g_new(analysis_pool *, agents->len + 1);
     for (guint i = 0; i < agents->len; i++) {
         const analysis_agent_samples *a = agents->pdata[i];
+        const char *limits = analysis_capacity_text(&a->server);
         char *key = by_name ? g_strdup(a->name)
-            : g_strdup_printf("%.0f %s", a->server.capacity_bps, a->site ? a->site : "");
+            : g_strdup_printf("%.0f %s %s", a->server.capacity_bps, limits, a->site ? a->site : "");
         analysis_pool *pool = g_hash_table_lookup(known, key);
         if (!pool) {
             pool = g_new0(analysis_pool, 1);
             *pool = (analysis_pool){a->site, g_intern_string(a->name), a->server.capacity_bps,
-                                    analysis_capacity_text(&a->server), 0, NULL};
+                                    limits, 0, NULL};
             g_ptr_array_add(d->pools, pool);
         }
         g_hash_table_insert(known, key, pool);

@@ -132,7 +132,7 @@ static void put_page_agent(analysis_results *r, int64_t run_id, const analysis_a
     analysis_json_string(out, a->name);
     g_string_append_printf(out, ",\"capacity\":%.0f", a->server.capacity_bps);
     g_string_append(out, ",\"capacity_text\":");
-    analysis_json_string(out, analysis_capacity_text(&a->server));
+    analysis_json_string(out, analysis_load_basis_text(&a->server));
     put_page_limits(r, run_id, a->id, out);
     if (analysis_agent_is_down(a))
         g_string_append(out, ",\"down\":true");
