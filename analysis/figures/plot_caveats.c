@@ -109,9 +109,11 @@ void analysis_plot_tell_outage_mix(analysis_plot *p, const analysis_runs *runs,
                        pair, reason);
 }
 
-/* SQL for VALUES: the id and the max-bindings of each agent, and a row that matches no agent. */
+/* SQL for VALUES: the id and the max-bindings of each agent, and a row that matches no agent. In a
+ * sample of the sessions, the limit is rounded down to a multiple of the scale. */
 static char *binding_limit_rows(analysis_results *r, int64_t run_id)
 {
+    const int64_t scale = analysis_scale_of(r, analysis_print("%" G_GINT64_FORMAT, run_id));
     GString *rows = g_string_new("(NULL, 0)");
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
         "SELECT node_id FROM node WHERE run_id = ?1 AND kind = 'home-agent'");
@@ -119,7 +121,7 @@ static char *binding_limit_rows(analysis_results *r, int64_t run_id)
         const int agent = sqlite3_column_int(s, 0);
         const double most = analysis_agent_limit(r, run_id, agent, "max-bindings", "max-bindings");
         if (most > 0)
-            g_string_append_printf(rows, ", (%d, %.0f)", agent, most);
+            g_string_append_printf(rows, ", (%d, %.0f)", agent, most - fmod(most, (double)scale));
     }
     return g_string_free(rows, FALSE);
 }

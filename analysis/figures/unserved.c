@@ -51,19 +51,34 @@ struct analysis_unserved {
     "  lead(t_ns, 1, 9e18) OVER (PARTITION BY mn_id ORDER BY t_ns) AS to_ns FROM cause" \
     "  WHERE kind <> 'refused' OR previous IS NOT 'refused')"
 
-/* SQL: the periods without a working agent as node, start, end and whether the agent has failed,
- * sorted by node and start. The second argument is true to include the times at a failed agent, and
- * the third to include outages, which outlast a failure: a restarted agent has no bindings. An
- * unfinished outage lasts until its node leaves. The fourth is true to include rejections. */
+/* SQL: table `harm`, the periods in which a failure is known to leave a node without service. These
+ * are its outages, which outlast a failure because a restarted agent has no bindings, and, if the
+ * argument is true, its times at a failed agent. An unfinished outage ends when its node leaves. */
+#define HARM \
+    ", harm(mn_id, from_ns, to_ns) AS MATERIALIZED (SELECT mn_id, max(from_ns, began_ns)," \
+    "  min(to_ns, coalesce(ended_ns, 9e18)) FROM failure f JOIN stay s ON agent = f.node_id" \
+    "  WHERE f.run_id = ?1 AND f.kind <> 'leave' AND s.kind NOT IN ('refused', 'mn-left') AND %d" \
+    " UNION ALL SELECT mn_id, began_ns, iif(censored, coalesce(left_ns, 9e18), ended_ns)" \
+    "  FROM outage LEFT JOIN (SELECT mn_id, max(from_ns) AS left_ns FROM stay" \
+    "  WHERE kind = 'mn-left' GROUP BY 1) USING (mn_id) WHERE run_id = ?1)"
+
+/* SQL: table `rejection`, with the time at which the node next got another agent or left. */
+#define REJECTIONS \
+    ", rejection AS MATERIALIZED (SELECT * FROM (SELECT mn_id, t_ns, kind," \
+    "  min(iif(kind = 'refused', 9e18, t_ns)) OVER (PARTITION BY mn_id ORDER BY t_ns DESC)" \
+    "  AS until_ns FROM known) WHERE kind = 'refused')"
+
+/* SQL: the periods without a working agent as node, start, end and whether a failure alone is the
+ * reason, sorted by node and start. The third argument is true to include all of `harm`; otherwise
+ * its periods count from a rejection on. The fourth is true to include rejections. */
 #define PERIODS \
-    STAYS " SELECT mn_id, max(from_ns, began_ns) / 1e9, min(to_ns, coalesce(ended_ns, 9e18))" \
-    "  / 1e9, 1 FROM failure f JOIN stay s ON agent = f.node_id WHERE f.run_id = ?1" \
-    "  AND f.kind <> 'leave' AND s.kind NOT IN ('refused', 'mn-left') AND %d" \
-    " UNION ALL SELECT mn_id, began_ns / 1e9, iif(censored, coalesce(left_ns, 9e18), ended_ns)" \
-    "  / 1e9, 1 FROM outage LEFT JOIN (SELECT mn_id, max(from_ns) AS left_ns FROM stay" \
-    "  WHERE kind = 'mn-left' GROUP BY 1) USING (mn_id) WHERE run_id = ?1 AND %d" \
-    " UNION ALL SELECT mn_id, from_ns / 1e9, to_ns / 1e9, 0 FROM stay WHERE kind = 'refused'" \
-    "  AND %d ORDER BY 1, 2"
+    STAYS HARM REJECTIONS ", asked(all_harm, rejections) AS (VALUES (%d, %d))" \
+    " SELECT mn_id, from_ns / 1e9, to_ns / 1e9, 1 FROM asked JOIN harm WHERE all_harm" \
+    " UNION ALL SELECT mn_id, min(t_ns) / 1e9, min(to_ns, until_ns) / 1e9, 0 FROM asked JOIN harm" \
+    "  JOIN rejection USING (mn_id) WHERE rejections AND NOT all_harm AND t_ns >= from_ns" \
+    "  AND t_ns < to_ns GROUP BY mn_id, to_ns, until_ns" \
+    " UNION ALL SELECT mn_id, from_ns / 1e9, to_ns / 1e9, 0 FROM asked JOIN stay" \
+    "  WHERE rejections AND kind = 'refused' ORDER BY 1, 2"
 
 /* A rejected node that registers within this time has only tried the next agent, and is not counted
  * as being without service. */
@@ -98,12 +113,18 @@ static bool has_downloads(analysis_results *r, int64_t run_id)
                            " ('download_time_mean', 'downloads_unfinished') AND value > 0", run_id);
 }
 
-/* Stalled downloads send few packets, so their loss understates a failure. The nodes of a failed
- * agent are then counted, if the events tell which they are. */
+/* Do the events tell which nodes a failed agent has? */
+static bool knows_victims(analysis_results *r, int64_t run_id)
+{
+    return !has_takeovers(r, run_id) && !analysis_stays_unknown(r, run_id) &&
+           !analysis_lacks_session_ends(r, run_id);
+}
+
+/* Stalled downloads send few packets, so their loss understates a failure. All nodes of a failed
+ * agent are then counted. */
 static bool needs_failed_count(analysis_results *r, int64_t run_id)
 {
-    return has_downloads(r, run_id) && !has_takeovers(r, run_id) &&
-           !analysis_stays_unknown(r, run_id) && !analysis_lacks_session_ends(r, run_id);
+    return has_downloads(r, run_id) && knows_victims(r, run_id);
 }
 
 /* The changes of the number of nodes, by time. Overlapping periods of a node count once. */
@@ -114,7 +135,7 @@ static GArray *read_count_changes(analysis_results *r, int64_t run_id, const ana
     int64_t node = -1;
     double counted_s = 0;
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, PERIODS, has_abandoned(r, run_id),
-                                               u->counts_failed, u->counts_failed,
+                                               knows_victims(r, run_id), u->counts_failed,
                                                !analysis_lacks_session_ends(r, run_id));
     while (analysis_row(r, s)) {
         const double began_s = sqlite3_column_double(s, 1), ended_s = sqlite3_column_double(s, 2);
@@ -298,9 +319,11 @@ static void put_loss_lane(analysis_plot *p, const analysis_unserved *u, guint g)
 {
     const bool understates = !u->counts_failed &&
                              has_downloads(p->results, analysis_plot_run(p, g));
-    const char *heading = analysis_print("packets lost per second (traffic while recorded: %s%s)",
-                                         analysis_format_count(ceil(u->runs[g].mean_packets)),
-                                         understates ? "; stalled downloads send few" : "");
+    const char *heading = analysis_print(
+        "packets lost per second: up to %s (mean traffic: %s packets/s%s)",
+        analysis_format_count(u->runs[g].loss.most),
+        analysis_format_count(ceil(u->runs[g].mean_packets)),
+        understates ? "; stalled downloads send few" : "");
     begin_unserved_lane(p, u, heading, ceil(u->loss_top), g + 1 == p->shown);
     cover_unrecorded(p, u, u->runs[g].loss_from_s);
     fill_unserved_lane(p, u, &u->runs[g].loss,

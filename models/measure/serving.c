@@ -84,6 +84,13 @@ bool model_measure_is_served(model_measure *m, uint32_t node)
     return service_works(m, model_measure_service(m, node));
 }
 
+bool model_measure_is_orphaned(model_measure *m, uint32_t node)
+{
+    return m->failures &&
+           mip6_mn_get_state(model_mn_of(&m->setup.places->nodes[node])) == MIP6_MN_REGISTERED &&
+           !model_measure_is_served(m, node);
+}
+
 /* If the group has several reachable masters, returns one that has the node's binding; otherwise
  * NO_AGENT. The switch learns the group's address from every frame, so it alternates between
  * them. */
