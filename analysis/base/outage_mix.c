@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/metrics.h"
+#include "analysis/base/outage_totals.h"
 
 /* The mix of outages explains a difference between two means only if less than this share of the
  * difference remains after correcting for the mix. */
@@ -105,6 +106,14 @@ const char *analysis_outage_mix_reason(analysis_results *results, const char *id
                               tabulated_s(results, other_ids, "failure_outage_mean");
     return (is_own_lower ? is_diluted(own, other) : is_diluted(other, own))
         ? "the lower mean comes with far more outages (compare failure_outages too)" : NULL;
+}
+
+const char *analysis_unstated_mix_reason(analysis_results *results, const char *ids,
+                                         const char *other_ids)
+{
+    const char *reason = analysis_outage_mix_reason(results, ids, other_ids);
+    g_autofree char *both = g_strconcat(ids, ", ", other_ids, NULL);
+    return reason && !analysis_outage_totals_note(results, both, 0) ? reason : NULL;
 }
 
 /* A percentile is no weighted sum over the failures, so it cannot be standardised like the mean.

@@ -15,7 +15,11 @@ bool analysis_is_outage_duration(const char *metric);
  * NULL. ids and other_ids are lists such as "1, 2". */
 const char *analysis_outage_mix_reason(analysis_results *results, const char *ids,
                                        const char *other_ids);
-/* The same for the median or the 99th percentile of outages, which the mix of failures may shift
- * although the means are comparable. Returns NULL for any other metric. */
+/* The same, but NULL if analysis_outage_totals_note gives the facts about these runs. It remains
+ * for several failures of one kind, and for short outages of additional nodes. */
+const char *analysis_unstated_mix_reason(analysis_results *results, const char *ids,
+                                         const char *other_ids);
+/* Like analysis_outage_mix_reason, for the median or the 99th percentile of outages, which the mix
+ * of failures may shift although the means are comparable. Returns NULL for any other metric. */
 const char *analysis_percentile_mix_reason(analysis_results *results, const char *ids,
                                            const char *other_ids, const char *metric);

@@ -5,6 +5,7 @@
 #include "analysis/base/failback.h"
 #include "analysis/base/format.h"
 #include "analysis/base/idle_failure.h"
+#include "analysis/base/outage_totals.h"
 
 const char *analysis_probe_note(analysis_results *r, const char *ids)
 {
@@ -79,7 +80,8 @@ double analysis_coarse_resolution_s(analysis_results *r, const char *ids, const 
     return analysis_number(r,
         "SELECT total(gap_s) FROM (SELECT"
         "  avg(value) FILTER (WHERE name = 'failure_outage_gap') AS gap_s,"
-        "  avg(value) FILTER (WHERE name = '%s' AND value > 0) AS outage_s FROM metric"
+        "  min(avg(value) FILTER (WHERE name = '%s' AND value > 0), avg(value) FILTER"
+        "   (WHERE name = 'failure_outage_mean' AND value > 0)) AS outage_s FROM metric"
         "  WHERE run_id IN (%s) AND run_id NOT IN (SELECT run_id FROM (" UNRESOLVED_RUNS ")))"
         " WHERE outage_s > 0 AND " IS_COARSE("gap_s", "outage_s"), metric, ids, ids);
 }
@@ -160,6 +162,12 @@ const char *analysis_unmeasured_outages_note(analysis_results *r, const char *id
 const char *analysis_outage_accuracy_note(analysis_results *r, const char *ids)
 {
     return both_notes(coarseness_note(r, ids), analysis_unmeasured_outages_note(r, ids));
+}
+
+const char *analysis_mean_outage_note(analysis_results *r, const char *ids)
+{
+    return both_notes(analysis_outage_totals_note(r, ids, 0),
+                      analysis_outage_accuracy_note(r, ids));
 }
 
 const char *analysis_resolved_outages_note(analysis_results *r, const char *ids)

@@ -17,12 +17,16 @@ const char *analysis_unmeasured_outages_note(analysis_results *results, const ch
 /* Like analysis_unmeasured_outages_note, but also says if packets were so sparse that the outages
  * of some policy may be much longer than measured, or if fluid mode cannot resolve them. */
 const char *analysis_outage_accuracy_note(analysis_results *results, const char *ids);
+/* The note for every table that has a mean outage: analysis_outage_totals_note, followed by
+ * analysis_outage_accuracy_note. */
+const char *analysis_mean_outage_note(analysis_results *results, const char *ids);
 /* Like analysis_outage_accuracy_note, but without the note on fluid mode. It is for a table or
  * figure that omits the outages which fluid mode cannot resolve. */
 const char *analysis_resolved_outages_note(analysis_results *results, const char *ids);
 
-/* If the metric is an outage duration that is not well above the time between a node's packets in
- * these runs, returns that time: the outages may be that much longer. Otherwise returns 0. */
+/* If the metric is an outage duration, and it or the mean outage is not well above the time between
+ * a node's packets in these runs, returns that time: the outages may be that much longer. Otherwise
+ * returns 0. */
 double analysis_coarse_resolution_s(analysis_results *results, const char *ids, const char *metric);
 
 /* The shortest outage, in seconds, that all these runs resolve. It is 0 unless some measure outages

@@ -40,7 +40,7 @@ static void put_summary_notes(analysis_results *r, const char *ids, const analys
     for (guint i = notes->len; style->told && i-- > 0;)
         if (g_hash_table_find(style->told, is_end_of_note, g_ptr_array_index(notes, i)))
             g_ptr_array_remove_index(notes, i);
-    const char *coarse = style->brief ? analysis_outage_accuracy_note(r, ids) : NULL;
+    const char *coarse = style->brief ? analysis_mean_outage_note(r, ids) : NULL;
     if (coarse)
         g_ptr_array_insert(notes, 0, g_strdup_printf("%c%s", g_ascii_tolower(*coarse), coarse + 1));
     const char *transient = analysis_transient_note(r, ids);
@@ -89,7 +89,7 @@ static void put_outage_mix(analysis_results *r, const GPtrArray *groups, GString
 {
     for (guint i = 1; i < groups->len; i++) {
         const analysis_runs *first = groups->pdata[0], *other = groups->pdata[i];
-        const char *mixed = analysis_outage_mix_reason(r, first->ids, other->ids);
+        const char *mixed = analysis_unstated_mix_reason(r, first->ids, other->ids);
         if (!mixed)
             continue;
         analysis_format_wrap(out, analysis_print("The mean outages of %s and %s do not show which "
@@ -140,7 +140,7 @@ void analysis_summary_remarks(analysis_results *r, const GPtrArray *groups, cons
         put_repeated_failures(r, ids, out);
     put_outage_mix(r, groups, out);
     if (!style->brief)          /* The short form has this among its notes. */
-        put_sentence_if_any(analysis_outage_accuracy_note(r, ids), out);
+        put_sentence_if_any(analysis_mean_outage_note(r, ids), out);
     put_signalling_remark(r, ids, out);
     const char *probes = style->brief ? NULL : analysis_probe_note(r, ids);
     if (probes)

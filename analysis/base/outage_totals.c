@@ -1,0 +1,96 @@
+/* See outage_totals.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/base/outage_totals.h"
+
+#include "analysis/base/format.h"
+#include "analysis/base/metrics.h"
+#include "analysis/base/probes.h"
+
+enum { MOST_CONFIGURATIONS = 6 };
+
+typedef enum totals_column {
+    TOTALS_FIRST_RUN, TOTALS_LABEL, TOTALS_KIND, TOTALS_SECONDS, TOTALS_IS_CENSORED,
+    TOTALS_IS_MIXED, TOTALS_IS_REPEATED
+} totals_column;
+
+/* Returns a row for each kind of failure in each configuration that the note concerns. Kinds are
+ * counted over all policies at a point, since a kind that causes no outage under one policy also
+ * makes the means unlike. As in tables, each run has the same weight. */
+static sqlite3_stmt *query_outage_totals(analysis_results *r, const char *ids, int64_t failure)
+{
+    return analysis_query(r, failure,
+        "WITH used AS MATERIALIZED (SELECT run_id, policy, min(run_id) OVER"
+        "  (PARTITION BY scenario, policy, code_version, config_sha256) AS first_run"
+        "  FROM run WHERE run_id IN (%s)),"
+        " varied AS MATERIALIZED (SELECT DISTINCT key FROM used JOIN run_param USING (run_id)"
+        "  WHERE run_id = first_run GROUP BY policy, key HAVING min(value) <> max(value)),"
+        " cases AS (SELECT run_id, failure, count(*) AS n, max(censored) AS censored,"
+        "  total(ended_ns - began_ns) / 1e9 AS seconds FROM outage WHERE run_id IN (%s)"
+        "  AND ?1 IN (0, failure) GROUP BY run_id, failure, mn_id, direction),"
+        " of_runs AS (SELECT run_id, kind, avg(n) AS n, avg(seconds) AS seconds,"
+        "  max(censored) AS censored FROM cases JOIN failure USING (run_id, failure)"
+        "  GROUP BY run_id, kind),"
+        " of_kinds AS (SELECT first_run, policy, kind, avg(n) AS n, avg(seconds) AS seconds,"
+        "  max(censored) AS censored, (SELECT group_concat(value, ', ') FROM run_param p"
+        "   WHERE p.run_id = first_run AND key IN varied) AS point"
+        "  FROM of_runs JOIN used USING (run_id) GROUP BY first_run, kind),"
+        " judged AS (SELECT *, min(kind) OVER at_point <> max(kind) OVER at_point AS is_mixed,"
+        "  max(n) OVER (PARTITION BY first_run) > 1 + %d / 100.0 AS is_repeated FROM of_kinds"
+        "  WINDOW at_point AS (PARTITION BY point))"
+        " SELECT first_run, iif((SELECT min(policy) <> max(policy) FROM used),"
+        "  ' under ' || policy, '') || coalesce(' at ' || point, ''),"
+        "  iif(kind = 'leave', 'drain', kind), seconds, censored, is_mixed, is_repeated"
+        " FROM judged WHERE is_mixed OR is_repeated ORDER BY first_run, 3",
+        ids, ids, ANALYSIS_TRIFLE_PERCENT);
+}
+
+/* Returns "31.4 s", or "hang 31.4 s" if the kind is needed to tell the values apart. */
+static const char *outage_total_text(analysis_results *r, sqlite3_stmt *row)
+{
+    const double seconds = sqlite3_column_double(row, TOTALS_SECONDS);
+    const double resolved_s =
+        analysis_shortest_resolved_outage_s(r, analysis_column(row, TOTALS_FIRST_RUN));
+    const bool is_censored = sqlite3_column_int(row, TOTALS_IS_CENSORED);
+    const bool is_unresolved = !is_censored && seconds < resolved_s;
+    const char *bound = is_censored ? "at least " : is_unresolved ? "less than " : "";
+    const char *value = analysis_format_seconds(is_unresolved ? resolved_s : seconds);
+    return sqlite3_column_int(row, TOTALS_IS_MIXED)
+        ? analysis_print("%s %s%s", analysis_column(row, TOTALS_KIND), bound, value)
+        : analysis_print("%s%s", bound, value);
+}
+
+const char *analysis_outage_totals_note(analysis_results *r, const char *ids, int64_t failure)
+{
+    if (!analysis_has_table(r, "outage") ||
+        !analysis_any(r, "SELECT 1 FROM outage WHERE run_id IN (%s)", ids))
+        return NULL;
+    g_autoptr(sqlite3_stmt) s = query_outage_totals(r, ids, failure);
+    g_autoptr(GString) values = g_string_new(NULL);
+    bool is_mixed = false, is_repeated = false;
+    const char *label = "";
+    int64_t first_run = -1;
+    int configurations = 0;
+    while (analysis_row(r, s)) {
+        const bool is_next = sqlite3_column_int64(s, TOTALS_FIRST_RUN) != first_run;
+        first_run = sqlite3_column_int64(s, TOTALS_FIRST_RUN);
+        is_mixed = is_mixed || sqlite3_column_int(s, TOTALS_IS_MIXED);
+        is_repeated = is_repeated || sqlite3_column_int(s, TOTALS_IS_REPEATED);
+        configurations += is_next;
+        if (configurations > MOST_CONFIGURATIONS)
+            continue;
+        if (values->len > 0)
+            g_string_append(values, is_next ? analysis_print("%s; ", label) : ", ");
+        g_string_append(values, outage_total_text(r, s));
+        label = analysis_column(s, TOTALS_LABEL);
+    }
+    if (configurations == 0)
+        return NULL;
+    g_string_append(values, label);
+    if (configurations > MOST_CONFIGURATIONS)
+        g_string_append_printf(values, "; %d more not listed (see view outages)",
+                               configurations - MOST_CONFIGURATIONS);
+    return analysis_print("Outage statistics pool %s%s%s. Mean total outage time per node, "
+                          "direction and failure: %s", is_mixed ? "unlike failures" : "",
+                          is_mixed && is_repeated ? " and " : "",
+                          is_repeated ? "repeated outages of the same nodes" : "", values->str);
+}
