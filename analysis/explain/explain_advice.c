@@ -157,8 +157,8 @@ static const char *failure_advice(const advice_case *c)
     if (on_sync)
         return on_sync;
     if (strcmp(kind, "hang") == 0 && !sqlite3_column_int(s, IS_MUTE))
-        return "The hung agent still sent its advertisements and heartbeats, so that even failover "
-               "misses it: see `hang-control` in [failure].";
+        return "The hung agent still sent its advertisements and heartbeats, which can hide it "
+               "from failover: see `hang-control` in [failure].";
     if (analysis_run_has_failover(c->r, c->run_id))
         return failover_advice(c, sqlite3_column_double(s, LONGEST_S));
     if (!sqlite3_column_int(s, HAS_SURVIVOR) || met_limit)

@@ -136,6 +136,14 @@ static void read_misled(analysis_results *r, int64_t run_id, int64_t id, analysi
         service->misled_by = analysis_column(s, 0);
 }
 
+const char *analysis_trouble_between(analysis_results *r, int64_t run_id, int64_t id,
+                                     const analysis_service *before, analysis_service *next)
+{
+    read_event(r, run_id, id, next);
+    return g_strcmp0(next->event, "rehomed") == 0
+        ? read_trouble(r, run_id, id, before, next->from_s) : NULL;
+}
+
 void analysis_read_changes(analysis_results *r, int64_t run_id, int64_t id,
                            analysis_node_story *story)
 {

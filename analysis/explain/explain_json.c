@@ -181,6 +181,24 @@ void analysis_agents_json(const analysis_agent_story *story, GString *out)
     analysis_json_bool(out, "nodes_include_abandoned_bindings", story->abandoned_note != NULL);
 }
 
+static void put_json_nodes(const analysis_agent_story *story, const char *member,
+                           const GPtrArray *nodes, GString *out)
+{
+    analysis_json_begin(out, 2, member, '[');
+    ANALYSIS_EACH(const analysis_heavy_node, n, nodes) {
+        g_autofree char *why = analysis_stay_words(story, n);
+        analysis_json_begin(out, 4, NULL, '{');
+        analysis_json_text(out, "node", n->name);
+        analysis_json_number(out, "bps", n->bps);
+        analysis_json_number(out, "since_s", n->since_s);
+        analysis_json_number(out, "left_s", n->left_s);
+        analysis_json_text(out, "stay", n->stay);
+        analysis_json_text(out, "why", why);
+        analysis_json_close(out, "}");
+    }
+    analysis_json_close(out, "]");
+}
+
 void analysis_agent_story_json(const analysis_agent_story *story, GString *out)
 {
     analysis_json_open(out, NULL, '{');
@@ -215,17 +233,7 @@ void analysis_agent_story_json(const analysis_agent_story *story, GString *out)
     analysis_json_number(out, "nodes_with_traffic", unless_sampled(story, (double)story->n_nodes));
     analysis_json_number(out, "nodes_moved", unless_sampled(story, (double)story->moved));
     analysis_agents_json(story, out);
-    analysis_json_begin(out, 2, "heaviest_nodes", '[');
-    ANALYSIS_EACH(const analysis_heavy_node, n, story->nodes) {
-        g_autofree char *why = analysis_stay_words(story, n);
-        analysis_json_begin(out, 4, NULL, '{');
-        analysis_json_text(out, "node", n->name);
-        analysis_json_number(out, "bps", n->bps);
-        analysis_json_number(out, "since_s", n->since_s);
-        analysis_json_number(out, "left_s", n->left_s);
-        analysis_json_text(out, "stay", n->stay);
-        analysis_json_text(out, "why", why);
-        analysis_json_close(out, "}");
-    }
-    analysis_json_close(out, "]}");
+    put_json_nodes(story, "heaviest_nodes", story->nodes, out);
+    put_json_nodes(story, "heaviest_arrivals", story->arrivals, out);
+    analysis_json_close(out, "}");
 }

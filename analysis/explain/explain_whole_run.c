@@ -5,29 +5,29 @@
 #include "analysis/base/format.h"
 #include "analysis/explain/explain_private.h"
 
-/* Append "ha0 was overloaded from 14 s to 60 s.", with the periods that the run has recorded. */
+/* Append "ha0 was overloaded from 14 s to 60 s.", with the longest periods in order of time. */
 static void add_overloads(analysis_results *r, int64_t run_id, const analysis_agent_story *story,
                           GString *out)
 {
     enum { MOST_NAMED = 3 };
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, 0, story->self->name,
-        "SELECT began_ns / 1e9, ended_ns / 1e9 FROM overload JOIN node USING (run_id, node_id)"
-        " WHERE run_id = ?1 AND name = ?3 ORDER BY began_ns");
-    guint periods = 0;
-    double total_s = 0;
+        "SELECT * FROM (SELECT began_ns / 1e9, ended_ns / 1e9, count(*) OVER (),"
+        "  sum(ended_ns - began_ns) OVER () / 1e9 FROM overload JOIN node USING (run_id, node_id)"
+        "  WHERE run_id = ?1 AND name = ?3 ORDER BY ended_ns - began_ns DESC, began_ns LIMIT %d)"
+        " ORDER BY 1", MOST_NAMED);
+    guint named = 0;
     while (analysis_row(r, s)) {
-        const double from_s = sqlite3_column_double(s, 0), to_s = sqlite3_column_double(s, 1);
-        total_s += to_s - from_s;
-        if (periods == 0)
+        const int periods = sqlite3_column_int(s, 2);
+        if (named == 0)
             g_string_append_printf(out, "%s was overloaded", story->self->name);
-        if (periods++ < MOST_NAMED)
-            g_string_append_printf(out, "%s from %s to %s", periods > 1 ? "," : "",
-                                   analysis_time_text(story->clock_s, from_s, -1),
-                                   analysis_time_text(story->clock_s, to_s, -1));
+        if (named == 0 && periods > MOST_NAMED)
+            g_string_append_printf(out, " for %.0f s in %d periods, the longest",
+                                   sqlite3_column_double(s, 3), periods);
+        g_string_append_printf(out, "%s from %s to %s", named++ > 0 ? "," : "",
+                               analysis_time_text(story->clock_s, sqlite3_column_double(s, 0), -1),
+                               analysis_time_text(story->clock_s, sqlite3_column_double(s, 1), -1));
     }
-    if (periods > MOST_NAMED)
-        g_string_append_printf(out, " and later, for %.0f s in %u periods", total_s, periods);
-    g_string_append(out, periods > 0 ? ". " : "");
+    g_string_append(out, named > 0 ? ". " : "");
 }
 
 /* Append the failures and drains of the agent, except the one in the interval, which is explained

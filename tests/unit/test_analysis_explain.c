@@ -135,7 +135,7 @@ Test(analysis_explain, an_agent_that_does_not_answer)
     put_run(SILENT);
     tells((const int64_t[]){[ANALYSIS_OVERLOAD] = 2, [ANALYSIS_START] = 1, [ANALYSIS_CHANGE] = 24,
                             [ANALYSIS_HANDOVER] = 4, [ANALYSIS_OTHERWISE] = 32},
-          "ha0 stopped replying, and the node looked for another agent");
+          "ha0 did not reply in time, and the node looked for another agent");
 }
 
 /* The same cause on two occasions is two losses, each with its own time. */
