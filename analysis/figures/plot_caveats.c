@@ -11,6 +11,7 @@
 #include "analysis/base/losses.h"
 #include "analysis/base/omitted.h"
 #include "analysis/base/outage_mix.h"
+#include "analysis/base/outage_totals.h"
 #include "analysis/base/probes.h"
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
@@ -64,12 +65,21 @@ void analysis_plot_tell_probes(analysis_plot *p)
         analysis_plot_warn(p, "%s", note);
 }
 
+void analysis_plot_tell_outage_totals(analysis_plot *p)
+{
+    const char *note = analysis_outage_totals_note(p->results, p->ids, 0);
+    if (note)
+        analysis_plot_warn(p, "%s", note);
+}
+
 void analysis_plot_tell_metric(analysis_plot *p, const char *metric)
 {
     g_autoptr(GHashTable) policies = g_hash_table_new(g_str_hash, g_str_equal);
     ANALYSIS_EACH(const analysis_runs, runs, p->subject->groups)
         if (g_hash_table_add(policies, (gpointer)runs->policy))
             analysis_plot_tell_idle_failure(p, runs);
+    if (analysis_is_outage_duration(metric))
+        analysis_plot_tell_outage_totals(p);
     if (g_str_has_prefix(metric, "failure_"))
         analysis_plot_tell_probes(p);
     if (strcmp(metric, "peak_queue_packets") == 0 &&
@@ -99,7 +109,7 @@ void analysis_plot_tell_idle_failure(analysis_plot *p, const analysis_runs *runs
 void analysis_plot_tell_outage_mix(analysis_plot *p, const analysis_runs *runs,
                                    const analysis_runs *other)
 {
-    const char *reason = analysis_outage_mix_reason(p->results, runs->ids, other->ids);
+    const char *reason = analysis_unstated_mix_reason(p->results, runs->ids, other->ids);
     if (!reason)
         return;
     const char *pair = strcmp(runs->policy, other->policy) == 0
