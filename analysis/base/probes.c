@@ -155,13 +155,18 @@ static const char *missed_failure_note(analysis_results *r, const char *ids)
 
 const char *analysis_unmeasured_outages_note(analysis_results *r, const char *ids)
 {
-    const char *omitted = both_notes(attribution_note(r, ids), analysis_failback_note(r, ids));
-    return both_notes(omitted, missed_failure_note(r, ids));
+    return both_notes(attribution_note(r, ids), missed_failure_note(r, ids));
+}
+
+/* Says what the outages omit, and what they include besides the failure itself. */
+static const char *outage_scope_note(analysis_results *r, const char *ids)
+{
+    return both_notes(analysis_unmeasured_outages_note(r, ids), analysis_failback_note(r, ids));
 }
 
 const char *analysis_outage_accuracy_note(analysis_results *r, const char *ids)
 {
-    return both_notes(coarseness_note(r, ids), analysis_unmeasured_outages_note(r, ids));
+    return both_notes(coarseness_note(r, ids), outage_scope_note(r, ids));
 }
 
 const char *analysis_mean_outage_note(analysis_results *r, const char *ids)
@@ -172,5 +177,5 @@ const char *analysis_mean_outage_note(analysis_results *r, const char *ids)
 
 const char *analysis_resolved_outages_note(analysis_results *r, const char *ids)
 {
-    return both_notes(sparse_traffic_note(r, ids), analysis_unmeasured_outages_note(r, ids));
+    return both_notes(sparse_traffic_note(r, ids), outage_scope_note(r, ids));
 }

@@ -15,7 +15,8 @@ const char *analysis_probe_note(analysis_results *results, const char *ids);
  * NULL. */
 const char *analysis_unmeasured_outages_note(analysis_results *results, const char *ids);
 /* Like analysis_unmeasured_outages_note, but also says if packets were so sparse that the outages
- * of some policy may be much longer than measured, or if fluid mode cannot resolve them. */
+ * of some policy may be much longer than measured, or if fluid mode cannot resolve them, or if
+ * they include a VRRP failback. */
 const char *analysis_outage_accuracy_note(analysis_results *results, const char *ids);
 /* The note for every table that has a mean outage: analysis_outage_totals_note, followed by
  * analysis_outage_accuracy_note. */
