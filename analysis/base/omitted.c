@@ -8,10 +8,7 @@
 #include "analysis/base/format.h"
 #include "analysis/base/outage_mix.h"
 #include "analysis/base/probes.h"
-
-/* The smallest share of the sent packets that counts as a backlog if it is still queued at the end.
- * A short run without any backlog can end with 1 % of its packets in flight. */
-static const double LEAST_BACKLOG = 0.02;
+#include "analysis/base/run_loss.h"
 
 typedef struct omission {
     const char *metrics;        /* a regular expression for the metrics that omit the cases */
@@ -105,8 +102,8 @@ static double tolerated_share(const analysis_metric_row *row)
 }
 
 /* Returns the censored share above which a metric is a lower bound. For loss, the limit falls to
- * the loss ratio itself, but not below LEAST_BACKLOG: a loss of 0.2 % says little if 4 % of the
- * packets are still queued. */
+ * the loss ratio itself, but not below ANALYSIS_LEAST_BACKLOG: a loss of 0.2 % says little if 4 %
+ * of the packets are still queued. */
 static double censored_limit(const omission *o, const analysis_metric_row *row,
                              const analysis_means *means)
 {
@@ -116,7 +113,7 @@ static double censored_limit(const omission *o, const analysis_metric_row *row,
     const double usual = fmax(tolerated_share(row), o->matters);
     if (strcmp(row->name, "loss_ratio") != 0 && strcmp(row->name, "lost_packets") != 0)
         return usual;
-    return fmin(usual, fmax(LEAST_BACKLOG, means->mean(means->of, "loss_ratio")));
+    return fmin(usual, fmax(ANALYSIS_LEAST_BACKLOG, means->mean(means->of, "loss_ratio")));
 }
 
 /* The value that a Kaplan-Meier curve must come down to for the statistic to be known. */
@@ -158,7 +155,7 @@ static bool has_growing_queue(analysis_results *results, const char *run_ids)
         " SELECT 1 FROM ends CROSS JOIN ha_sample USING (run_id, t_ns) GROUP BY run_id"
         " HAVING sum(queue_packets) > backlog"
         "  AND max(queue_packets * ((run_id, node_id) NOT IN overflowed)) > 0.9 * peak",
-        LEAST_BACKLOG, run_ids);
+        ANALYSIS_LEAST_BACKLOG, run_ids);
 }
 
 /* A few downloads that stall until the end of the run can make up much of the mean. */

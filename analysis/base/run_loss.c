@@ -16,14 +16,38 @@ static const char *loss_percent(double ratio)
     return analysis_print("%.*f %%", decimals, percent);
 }
 
+double analysis_queued_share(analysis_results *r, const analysis_runs *runs)
+{
+    const double share = analysis_metric(r, runs, "in_flight_packets").mean /
+                         analysis_metric(r, runs, "sent_packets").mean;
+    return share > ANALYSIS_LEAST_BACKLOG ? share : 0;
+}
+
+const char *analysis_run_backlog_words(analysis_results *r, int64_t run_id, const char *ids)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
+        "SELECT total(iif(run_id = ?1, share, 0)), max(share), count(*) FROM"
+        " (SELECT run_id, total(iif(name = 'in_flight_packets', value, 0)) /"
+        "  total(iif(name = 'sent_packets', value, 0)) AS share FROM metric WHERE run_id IN (%s)"
+        "  AND node_id IS NULL AND name IN ('in_flight_packets', 'sent_packets') GROUP BY run_id)",
+        ids);
+    if (!analysis_row(r, s) || sqlite3_column_double(s, 1) <= ANALYSIS_LEAST_BACKLOG)
+        return "";
+    const char *own = loss_percent(sqlite3_column_double(s, 0));
+    const int n = sqlite3_column_int(s, 2);
+    return n < 2 ? analysis_print(", %s still queued", own)
+                 : analysis_print(", %s still queued (worst of %d runs: %s)", own, n,
+                                  loss_percent(sqlite3_column_double(s, 1)));
+}
+
 const char *analysis_run_loss_words(analysis_results *r, int64_t run_id, int *replications)
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
         "WITH me AS (SELECT policy, config_sha256, seed, code_version FROM run WHERE run_id = ?1),"
         " own AS (SELECT max(run_id) AS run_id FROM run JOIN me USING (policy, config_sha256, seed,"
         "  code_version) WHERE status = 'complete' GROUP BY replication)"
-        " SELECT value, mean, n FROM metric, (SELECT avg(value) AS mean, count(*) AS n FROM own"
-        "  CROSS JOIN metric USING (run_id) WHERE " LOSS_RATIO ")"
+        " SELECT value, mean, n, ids FROM metric, (SELECT avg(value) AS mean, count(*) AS n,"
+        "  group_concat(run_id) AS ids FROM own CROSS JOIN metric USING (run_id) WHERE " LOSS_RATIO ")"
         " WHERE run_id = ?1 AND " LOSS_RATIO);
     const bool is_known = analysis_row(r, s);
     const int n = is_known ? sqlite3_column_int(s, 2) : 0;
@@ -32,7 +56,9 @@ const char *analysis_run_loss_words(analysis_results *r, int64_t run_id, int *re
     if (!is_known)
         return NULL;
     const char *own = loss_percent(sqlite3_column_double(s, 0));
-    return n < 2 ? analysis_print("%s lost", own)
-                 : analysis_print("%s lost (mean of %d runs: %s)", own, n,
-                                  loss_percent(sqlite3_column_double(s, 1)));
+    const char *backlog = analysis_run_backlog_words(r, run_id,
+        n > 0 ? analysis_column(s, 3) : analysis_print("%" G_GINT64_FORMAT, run_id));
+    return n < 2 ? analysis_print("%s lost%s", own, backlog)
+                 : analysis_print("%s lost (mean of %d runs: %s)%s", own, n,
+                                  loss_percent(sqlite3_column_double(s, 1)), backlog);
 }

@@ -6,6 +6,16 @@
 
 #include "analysis/base/results.h"
 
-/* "3.4 % lost (mean of 3 runs: 5.8 %)", after the warm-up. NULL if the run has no loss ratio.
- * *replications, if given, is the number of runs in the mean. Do not free the text. */
+/* The smallest share of the sent packets that counts as a backlog if it is still queued at the end.
+ * A short run without any backlog can end with 1 % of its packets in flight. */
+#define ANALYSIS_LEAST_BACKLOG 0.02
+
+/* The share of packets that were still queued at the end; 0 if it is negligible. */
+double analysis_queued_share(analysis_results *results, const analysis_runs *runs);
+/* ", 1.2 % still queued (worst of 4 runs: 6.4 %)" for a run and its replications ("1, 2, 3, 4"), to
+ * follow its loss. "" if none of them ended with a backlog. Do not free the text. */
+const char *analysis_run_backlog_words(analysis_results *results, int64_t run_id, const char *ids);
+/* "3.4 % lost (mean of 3 runs: 5.8 %)", after the warm-up, followed by any backlog. NULL if the run
+ * has no loss ratio. *replications, if given, is the number of runs in the mean. Do not free the
+ * text. */
 const char *analysis_run_loss_words(analysis_results *results, int64_t run_id, int *replications);

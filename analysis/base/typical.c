@@ -4,6 +4,7 @@
 
 #include "analysis/base/choice.h"
 #include "analysis/base/format.h"
+#include "analysis/base/run_loss.h"
 
 char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
 {
@@ -29,12 +30,22 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
     "(SELECT coalesce(group_concat(key || value), '') FROM (SELECT key, value FROM sweep_point p" \
     " WHERE p.run_id = run.run_id AND key NOT GLOB 'policy.*' ORDER BY key))"
 
+/* SQL: the share of packets that the run of `near` left queued, if that is a backlog, or else 0. A
+ * queue without a limit loses nothing, however overloaded its agent is. */
+#define BACKLOG \
+    "(SELECT iif(share > " G_STRINGIFY(ANALYSIS_LEAST_BACKLOG) ", share, 0) FROM" \
+    " (SELECT total(iif(name = 'in_flight_packets', value, 0)) /" \
+    "  total(iif(name = 'sent_packets', value, 0)) AS share FROM metric q" \
+    "  WHERE q.run_id = near.run_id AND node_id IS NULL" \
+    "  AND name IN ('in_flight_packets', 'sent_packets')))"
+
 /* SQL: the replications of run ?1 that most policies have, the closest first. Arguments: the peers,
  * twice.
  *
  * A `variant` is a policy with its settings. The distance of a replication is the sum, over the
- * variants, of the absolute difference between its loss ratio and the mean. It is rounded, so that
- * ties do not depend on the order of additions. The last column is true unless all are tied. */
+ * variants, of the absolute difference between its loss ratio, including any backlog, and the
+ * mean. It is rounded, so that ties do not depend on the order of additions. The last column is
+ * true unless all are tied. */
 #define REPLICATIONS \
     "WITH me AS (SELECT policy, config_sha256, seed, code_version, " WORLD " AS world FROM run" \
     "  WHERE run_id = ?1)," \
@@ -46,9 +57,11 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
     "  AND replication IN (SELECT replication FROM own) GROUP BY variant, replication)," \
     " shared AS (SELECT replication, count(DISTINCT policy) AS n FROM near GROUP BY 1)," \
     " common AS (SELECT replication FROM shared WHERE n = (SELECT max(n) FROM shared))," \
-    " deviation AS (SELECT replication, value - avg(value) OVER (PARTITION BY variant) AS d" \
+    " undelivered AS (SELECT replication, variant, value + " BACKLOG " AS share" \
     "  FROM near JOIN common USING (replication) CROSS JOIN metric m ON m.run_id = near.run_id" \
     "  WHERE node_id IS NULL AND name = 'loss_ratio')," \
+    " deviation AS (SELECT replication, share - avg(share) OVER (PARTITION BY variant) AS d" \
+    "  FROM undelivered)," \
     " distance AS (SELECT replication, round(sum(abs(d)), 12) AS far FROM deviation GROUP BY 1)" \
     " SELECT own.run_id, replication, count(*) OVER (), far < max(far) OVER ()" \
     " FROM own JOIN common USING (replication) LEFT JOIN distance USING (replication)" \

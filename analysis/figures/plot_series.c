@@ -11,6 +11,7 @@
 #include "analysis/base/omitted.h"
 #include "analysis/base/outage_mix.h"
 #include "analysis/base/probes.h"
+#include "analysis/base/run_loss.h"
 #include "analysis/base/typical.h"
 #include "analysis/figures/plot_draw.h"
 
@@ -289,9 +290,9 @@ static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id)
             label = analysis_print("%s (mean of %zu runs: %s)", label, all.n,
                                    analysis_plot_percent(all.mean));
     }
-    analysis_subject without_loss = *p->subject;
-    without_loss.is_lossy = false;
-    p->labels[g] = (char *)analysis_subject_legend(&without_loss, label, &run);
+    const char *backlog = analysis_run_backlog_words(p->results, run_id,
+                                                     analysis_plot_group(p, g)->ids);
+    p->labels[g] = (char *)analysis_print("%s%s", label, backlog);
 }
 
 static void choose_replications(analysis_plot *p)

@@ -10,6 +10,7 @@
 #include "analysis/base/files.h"
 #include "analysis/base/format.h"
 #include "analysis/base/json.h"
+#include "analysis/base/run_loss.h"
 #include "analysis/figures/plot_draw.h"
 #include "analysis/report/report_html.h"
 #include "analysis/base/samples.h"
