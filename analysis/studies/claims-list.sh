@@ -19,7 +19,7 @@ worse() { printf "%s = 'worse'" "$(is "$@")"; }
 
 measured VHAR \
     'The solution is transparent to mobile node.' takeover \
-    "outage after a crash: $(outage takeover active-standby), with static DHAAD \
+    "mean outage at failover and failback: $(outage takeover active-standby), with static DHAAD \
 $(outage takeover static-dhaad); nodes that abandoned an agent after a timeout: \
 $(unanswered takeover active-standby) and $(unanswered takeover static-dhaad)" \
     "$(better takeover active-standby failure_outage_mean) and
