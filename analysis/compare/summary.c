@@ -183,9 +183,13 @@ static const char *marked_cell_text(const table *t, const analysis_runs *runs,
 
 static const char *row_label_of(const table *t, const analysis_metric_row *m)
 {
-    /* Scripts expect the shorter label, and the heading of the section says what settles. */
-    if (strcmp(m->name, "settling_time") == 0)
-        return "settling time";
+    /* Scripts expect these shorter labels. A heading or a remark supplies what they lack. */
+    static const char *const released[][2] = {{"settling_time", "settling time"},
+                                              {"return_share_time", "return to 80 % load"},
+                                              {"returns_without_share", "returns below 80 %"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(released); i++)
+        if (strcmp(m->name, released[i][0]) == 0)
+            return released[i][1];
     return analysis_print("%s%s", analysis_metric_label(m), has_count(t, m) ? " [count]" : "");
 }
 

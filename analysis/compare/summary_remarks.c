@@ -3,6 +3,7 @@
 
 #include "analysis/compare/summary.h"
 
+#include "analysis/base/agent_tables.h"
 #include "analysis/base/censoring.h"
 #include "analysis/base/defaults.h"
 #include "analysis/base/each.h"
@@ -84,6 +85,14 @@ static void put_repeated_failures(analysis_results *r, const char *ids, GString 
                                   "each failure.");
 }
 
+static void put_return_remark(analysis_results *r, const char *ids, GString *out)
+{
+    if (analysis_metric(r, &(analysis_runs){.ids = (char *)ids}, "return_share_time").n > 0)
+        analysis_format_wrap(out, "Returns and overshoot are relative to the mean load of the "
+                                  "agents, not to capacity. The overshoot is observed until the "
+                                  "next failure.");
+}
+
 /* Names the first policy whose mean outage cannot be compared with that of the first column. */
 static void put_outage_mix(analysis_results *r, const GPtrArray *groups, GString *out)
 {
@@ -135,9 +144,12 @@ void analysis_summary_remarks(analysis_results *r, const GPtrArray *groups, cons
             put_sentence_if_any(analysis_weighted_nodes_note(r, ids, "jain_mn"), out);
         put_sentence_if_any(analysis_estimate_note(r, ids), out);
     }
+    put_sentence_if_any(analysis_drain_note(r, ids), out);
     put_idle_remarks(r, groups, out);
-    if (!style->brief)
+    if (!style->brief) {
         put_repeated_failures(r, ids, out);
+        put_return_remark(r, ids, out);
+    }
     put_outage_mix(r, groups, out);
     if (!style->brief)          /* The short form has this among its notes. */
         put_sentence_if_any(analysis_mean_outage_note(r, ids), out);

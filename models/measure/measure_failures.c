@@ -221,13 +221,19 @@ static double mean_load(const model_measure *m, int64_t second, int64_t n, uint3
     return serving > 1 ? sum / serving : 0;
 }
 
+/* Has another failure begun since the agent's return? */
+static bool has_later_failure(const model_measure *m, const failed *x)
+{
+    return model_failed(m->failures, m->failures->all->len)->began_ns >= x->ended_ns;
+}
+
 /* Has a failure since the agent's return left no other agent in service? */
 static bool is_left_alone(const model_measure *m, const failed *x)
 {
     for (uint32_t i = 0; i < m->setup.n_agents; i++)
         if (i != x->what->agent && model_measure_in_service(m, i))
             return false;
-    return model_failed(m->failures, m->failures->all->len)->began_ns >= x->ended_ns;
+    return has_later_failure(m, x);
 }
 
 /* Compare the load of an agent that has returned with the mean, over whole seconds after the
@@ -258,7 +264,9 @@ static void follow_return(model_measure *m, int64_t second, uint32_t agent)
     if (n < LOAD_WINDOW_S)
         return;
     x->compared_ns = since_ns;
-    x->overshoot = MAX(x->overshoot, own / mean);
+    /* Load that a later failure sends to the agent is no overshoot of its recovery. */
+    if (!has_later_failure(m, x))
+        x->overshoot = MAX(x->overshoot, own / mean);
     if (x->share_ns < 0 && x->has_share_ns > 0)
         x->share_ns = x->has_share_ns;
 }
