@@ -108,7 +108,7 @@ const char *analysis_transient_note(analysis_results *results, const char *ids)
         return NULL;
     if (affected > MOST_NAMED)
         g_string_append_printf(who, "; and %u more", affected - MOST_NAMED);
-    return analysis_print("queues were still draining when the warm-up ended in some runs (%s). To "
+    return analysis_print("queues had not yet drained when the warm-up ended in some runs (%s). To "
                           "exclude this transient, lengthen scenario.warm-up and scenario.duration "
                           "until the results no longer change", who->str);
 }

@@ -295,6 +295,14 @@ static bool has_small_difference(const verdict *v)
     return false;
 }
 
+static bool has_uncounted(const verdict *v)
+{
+    ANALYSIS_EACH(const analysis_compared, m, v->c->metrics)
+        if (stands(v, m, ANALYSIS_FLATTERED))
+            return true;
+    return false;
+}
+
 static bool has_paired_values(const verdict *v)
 {
     ANALYSIS_EACH(const analysis_compared, m, v->c->metrics)
@@ -328,6 +336,8 @@ static void put_changes(const verdict *v)
     /* A cost is stated whether or not it is significant, so "no other metric" would be false. */
     if (!has_paired_values(v))
         analysis_format_wrap(v->out, "Not compared: no replication has a value under both.");
+    else if (has_uncounted(v))
+        analysis_format_wrap(v->out, "No verdict: some differences cannot be counted.");
     else if (cost->len > 0)
         analysis_format_wrap(v->out, analysis_print("It shows no benefit that is significant%s.",
             has_small_difference(v) ? " and large enough to matter" : ""));

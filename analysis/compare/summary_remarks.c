@@ -77,12 +77,13 @@ static void put_idle_remarks(analysis_results *r, const GPtrArray *groups, GStri
         put_sentence_if_any(analysis_idle_failure_note(r, runs->ids, runs->policy), out);
 }
 
-static void put_repeated_failures(analysis_results *r, const char *ids, GString *out)
+static void put_counted_nodes(analysis_results *r, const char *ids, GString *out)
 {
-    if (analysis_scale_of(r, ids) <= 1 && analysis_any(r,
-            "SELECT 1 FROM failure WHERE run_id IN (%s) GROUP BY run_id HAVING count(*) > 1", ids))
-        analysis_format_wrap(out, "Nodes hit by failures, and nodes without loss, count once for "
-                                  "each failure.");
+    const double failures = analysis_number(r, "SELECT count(*) FROM failure WHERE run_id IN (%s)"
+                                               " GROUP BY run_id ORDER BY 1 DESC", ids);
+    if (failures > 0 && analysis_scale_of(r, ids) <= 1)
+        analysis_format_wrap(out, analysis_print("Nodes hit by failures, and nodes without loss, "
+            "count only nodes with traffic%s.", failures > 1 ? ", once for each failure" : ""));
 }
 
 static void put_return_remark(analysis_results *r, const char *ids, GString *out)
@@ -147,7 +148,7 @@ void analysis_summary_remarks(analysis_results *r, const GPtrArray *groups, cons
     put_sentence_if_any(analysis_drain_note(r, ids), out);
     put_idle_remarks(r, groups, out);
     if (!style->brief) {
-        put_repeated_failures(r, ids, out);
+        put_counted_nodes(r, ids, out);
         put_return_remark(r, ids, out);
     }
     put_outage_mix(r, groups, out);

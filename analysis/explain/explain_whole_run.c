@@ -27,7 +27,8 @@ static void add_overloads(analysis_results *r, int64_t run_id, const analysis_ag
                                analysis_time_text(story->clock_s, sqlite3_column_double(s, 0), -1),
                                analysis_time_text(story->clock_s, sqlite3_column_double(s, 1), -1));
     }
-    g_string_append(out, named > 0 ? ". " : "");
+    g_string_append(out, named > 0 ? ". Overload is judged by the preceding 10 s, so it lags the "
+                                     "traffic. " : "");
 }
 
 /* Append the failures and drains of the agent, except the one in the interval, which is explained

@@ -10,7 +10,6 @@
 #include "analysis/base/files.h"
 #include "analysis/base/format.h"
 #include "analysis/base/json.h"
-#include "analysis/base/run_loss.h"
 #include "analysis/figures/plot_draw.h"
 #include "analysis/report/report_html.h"
 #include "analysis/base/samples.h"
@@ -46,8 +45,8 @@ static char *packed(const GString *text)
                            g_memory_output_stream_get_data_size(m));
 }
 
-/* Returns the label of a run's group. It adds the replication if the runs differ in it, the
- * loss, which may be NULL, and the share of packets that were still queued at the end. */
+/* Returns the label of a run's group. It adds the replication if the runs differ in it, and the
+ * loss, which may be NULL. */
 static const char *watched_label(const analysis_subject *t, int64_t run_id, const char *loss)
 {
     guint g = 0;
@@ -57,11 +56,8 @@ static const char *watched_label(const analysis_subject *t, int64_t run_id, cons
         "SELECT ', replication ' || replication FROM run WHERE run_id = %" G_GINT64_FORMAT
         " AND (SELECT count(DISTINCT replication) FROM run WHERE run_id IN (%s)) > 1", run_id,
         t->ids);
-    g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
-    const double queued = analysis_queued_share(t->results, &(analysis_runs){.ids = id});
-    return analysis_print("%s%s%s%s%s", t->labels[g], replication ? replication : "",
-                          loss ? ", " : "", loss ? loss : "", queued > 0
-                          ? analysis_print(", %.0f %% still queued at the end", 100 * queued) : "");
+    return analysis_print("%s%s%s%s", t->labels[g], replication ? replication : "",
+                          loss ? ", " : "", loss ? loss : "");
 }
 
 static char *data_of(const analysis_subject *subject, const analysis_watch_options *options)

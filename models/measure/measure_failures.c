@@ -316,21 +316,8 @@ static void write_failure(const model_measure *m, uint32_t number)
         .share_ns = x->share_ns, .overshoot = x->overshoot >= 0 ? x->overshoot : NAN});
 }
 
-static uint32_t count_unbound(model_measure *m)
-{
-    const model_places *places = m->setup.places;
-    uint32_t n = 0;
-    for (uint32_t i = 0; places && i < m->setup.n_nodes; i++) {
-        const model_mn_host *host = &places->nodes[i];
-        n += model_mn_exists(host) && mip6_mn_get_state(model_mn_of(host)) == MIP6_MN_REGISTERED &&
-             model_measure_service(m, i).agent == NO_AGENT;
-    }
-    return n;
-}
-
 void model_failures_rows(model_measure *m)
 {
-    m->failures->unbound_at_end = count_unbound(m);
     model_failures_close_outages(m);
     close_windows(m, SIM_NEVER);
     for (uint32_t k = 1; k <= m->failures->all->len; k++)

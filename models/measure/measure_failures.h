@@ -104,7 +104,6 @@ struct failures {
     GArray *gaps;
     uint32_t storm_bu;              /* most Binding Updates of an agent in a second, in any storm */
     uint32_t storm_packets;
-    uint32_t unbound_at_end;        /* see the metric of that name */
 };
 
 static inline failed *model_failed(const struct failures *f, uint32_t number)

@@ -84,11 +84,23 @@ bool model_measure_is_served(model_measure *m, uint32_t node)
     return service_works(m, model_measure_service(m, node));
 }
 
+static bool believes_registered(const model_measure *m, uint32_t node)
+{
+    const model_mn_host *host = &m->setup.places->nodes[node];
+    return model_mn_exists(host) && mip6_mn_get_state(model_mn_of(host)) == MIP6_MN_REGISTERED;
+}
+
 bool model_measure_is_orphaned(model_measure *m, uint32_t node)
 {
-    return m->failures &&
-           mip6_mn_get_state(model_mn_of(&m->setup.places->nodes[node])) == MIP6_MN_REGISTERED &&
-           !model_measure_is_served(m, node);
+    return believes_registered(m, node) && !model_measure_is_served(m, node);
+}
+
+uint64_t model_measure_unbound_nodes(model_measure *m)
+{
+    uint64_t n = 0;
+    for (uint32_t i = 0; i < m->setup.n_nodes; i++)
+        n += believes_registered(m, i) && model_measure_service(m, i).agent == NO_AGENT;
+    return n;
 }
 
 /* If the group has several reachable masters, returns one that has the node's binding; otherwise
