@@ -47,7 +47,8 @@ const char *analysis_run_loss_words(analysis_results *r, int64_t run_id, int *re
         " own AS (SELECT max(run_id) AS run_id FROM run JOIN me USING (policy, config_sha256, seed,"
         "  code_version) WHERE status = 'complete' GROUP BY replication)"
         " SELECT value, mean, n, ids FROM metric, (SELECT avg(value) AS mean, count(*) AS n,"
-        "  group_concat(run_id) AS ids FROM own CROSS JOIN metric USING (run_id) WHERE " LOSS_RATIO ")"
+        "  group_concat(run_id) AS ids FROM own CROSS JOIN metric USING (run_id)"
+        "  WHERE " LOSS_RATIO ")"
         " WHERE run_id = ?1 AND " LOSS_RATIO);
     const bool is_known = analysis_row(r, s);
     const int n = is_known ? sqlite3_column_int(s, 2) : 0;
