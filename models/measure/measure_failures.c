@@ -247,10 +247,8 @@ static void follow_return(model_measure *m, int64_t second, uint32_t agent)
     if (n <= 0 || !model_measure_in_service(m, agent))
         return;
     if (x->share_ns < 0 && is_left_alone(m, x)) {
-        /* The agent now gets all the load, so it is unknown when it would have had its share. */
+        /* The agent now gets all the load, so the time to its share is censored. */
         m->failures->agents[agent].returning = false;
-        x->compared_ns = 0;
-        x->overshoot = -1;
         return;
     }
     double mean = mean_load(m, second, MIN(n, LOAD_WINDOW_S), agent, &own);
