@@ -3,6 +3,7 @@
 #include "analysis/base/outage_totals.h"
 
 #include "analysis/base/format.h"
+#include "analysis/base/idle_failure.h"
 #include "analysis/base/metrics.h"
 #include "analysis/base/probes.h"
 
@@ -10,7 +11,7 @@ enum { MOST_CONFIGURATIONS = 6 };
 
 typedef enum totals_column {
     TOTALS_FIRST_RUN, TOTALS_LABEL, TOTALS_KIND, TOTALS_SECONDS, TOTALS_IS_CENSORED,
-    TOTALS_IS_MIXED, TOTALS_IS_REPEATED
+    TOTALS_IS_MIXED, TOTALS_IS_REPEATED, TOTALS_IS_IDLE
 } totals_column;
 
 /* Returns a row for each kind of failure in each configuration that the note concerns. Kinds are
@@ -28,10 +29,11 @@ static sqlite3_stmt *query_outage_totals(analysis_results *r, const char *ids, i
         "  total(ended_ns - began_ns) / 1e9 AS seconds FROM outage WHERE run_id IN (%s)"
         "  AND ?1 IN (0, failure) GROUP BY run_id, failure, mn_id, direction),"
         " of_runs AS (SELECT run_id, kind, avg(n) AS n, avg(seconds) AS seconds,"
-        "  max(censored) AS censored FROM cases JOIN failure USING (run_id, failure)"
-        "  GROUP BY run_id, kind),"
+        "  max(censored) AS censored, min(%s) AS idle"
+        "  FROM cases JOIN failure f USING (run_id, failure) GROUP BY run_id, kind),"
         " of_kinds AS (SELECT first_run, policy, kind, avg(n) AS n, avg(seconds) AS seconds,"
-        "  max(censored) AS censored, (SELECT group_concat(value, ', ') FROM run_param p"
+        "  max(censored) AS censored, min(idle) AS idle,"
+        "  (SELECT group_concat(value, ', ') FROM run_param p"
         "   WHERE p.run_id = first_run AND key IN varied) AS point"
         "  FROM of_runs JOIN used USING (run_id) GROUP BY first_run, kind),"
         " judged AS (SELECT *, min(kind) OVER at_point <> max(kind) OVER at_point AS is_mixed,"
@@ -39,9 +41,9 @@ static sqlite3_stmt *query_outage_totals(analysis_results *r, const char *ids, i
         "  WINDOW at_point AS (PARTITION BY point))"
         " SELECT first_run, iif((SELECT min(policy) <> max(policy) FROM used),"
         "  ' under ' || policy, '') || coalesce(' at ' || point, ''),"
-        "  iif(kind = 'leave', 'drain', kind), seconds, censored, is_mixed, is_repeated"
+        "  iif(kind = 'leave', 'drain', kind), seconds, censored, is_mixed, is_repeated, idle"
         " FROM judged WHERE is_mixed OR is_repeated ORDER BY first_run, 3",
-        ids, ids, ANALYSIS_TRIFLE_PERCENT);
+        ids, ids, analysis_idle_failure_sql(r), ANALYSIS_TRIFLE_PERCENT);
 }
 
 /* Returns "31.4 s", or "hang 31.4 s" if the kind is needed to tell the values apart. */
@@ -54,9 +56,10 @@ static const char *outage_total_text(analysis_results *r, sqlite3_stmt *row)
     const bool is_unresolved = !is_censored && seconds < resolved_s;
     const char *bound = is_censored ? "at least " : is_unresolved ? "less than " : "";
     const char *value = analysis_format_seconds(is_unresolved ? resolved_s : seconds);
+    const char *idle = sqlite3_column_int(row, TOTALS_IS_IDLE) ? " (idle agent, no failover)" : "";
     return sqlite3_column_int(row, TOTALS_IS_MIXED)
-        ? analysis_print("%s %s%s", analysis_column(row, TOTALS_KIND), bound, value)
-        : analysis_print("%s%s", bound, value);
+        ? analysis_print("%s %s%s%s", analysis_column(row, TOTALS_KIND), bound, value, idle)
+        : analysis_print("%s%s%s", bound, value, idle);
 }
 
 const char *analysis_outage_totals_note(analysis_results *r, const char *ids, int64_t failure)
