@@ -12,6 +12,10 @@
     " WHEN policy GLOB 'assign:nearest*' OR policy || '+' GLOB 'near[:+]*' THEN 'nearest'" \
     " ELSE branch END"
 
+/* SQL: a row of `decision JOIN run` has recorded loads, but its rule did not use them. This does
+ * not hold for assign:nearest, which chooses the least loaded of equally near agents. */
+#define ANALYSIS_IGNORES_LOAD "(" ANALYSIS_BRANCH " IN ('in-turn', 'at-random'))"
+
 /* SQL: which numbers to show with a row of `decision JOIN run`: queues or rates (1), or node counts
  * (0). For first registrations see mip6_view_compare. */
 #define ANALYSIS_BY_QUEUE \
