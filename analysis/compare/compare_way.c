@@ -129,7 +129,7 @@ void analysis_compare_way_text(const analysis_comparison *c, const analysis_styl
     }
     analysis_way possible;
     if (any && analysis_compare_possible(c, &possible))
-        g_string_append_printf(out, "  Achievable without knowledge of future traffic: %.1f %%\n",
+        g_string_append_printf(out, "  For comparison, LPT from past traffic alone: %.1f %%\n",
                                100 * possible.share);
 }
 

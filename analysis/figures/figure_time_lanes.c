@@ -149,8 +149,7 @@ static const char *overflow_words(analysis_plot *p, const char *id)
         " AND name = 'sent_packets' AND node_id IS NULL", id, id);
     if (!(share > 0))
         return "";
-    return share < 0.0005 ? "; under 0.1 % lost in full agent queues"
-        : analysis_print("; %s lost in full agent queues", analysis_plot_percent(share));
+    return analysis_print("; %s lost in full agent queues", analysis_plot_percent(share));
 }
 
 /* The peak queue varies widely between replications, so the heading adds a mean that differs. */

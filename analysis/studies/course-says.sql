@@ -5,7 +5,7 @@
 SELECT p.name || iif(p.new, ' °', '') AS "test case",
        CASE p.why_not WHEN 'loss' THEN 'void' WHEN 'no way to go' THEN '-'
            ELSE iif(p.percent IS NULL, '-', printf('%.0f', p.percent)) END AS "gap closed, %",
-       iif(b.percent IS NULL, '-', printf('%.0f', b.percent)) AS "achievable, %",
+       iif(b.percent IS NULL, '-', printf('%.0f', b.percent)) AS "causal LPT, %",
        iif(p.moves IS NULL, '-', printf('%.1f', p.moves)) AS reassignments,
        printf('%.2f (%.2f)', p.loss, s.loss) AS "loss, %",
        printf('%.0f (%.0f)', p.p99, s.p99) AS "p99 delay, ms",
@@ -26,7 +26,7 @@ SELECT 'Means of paired replications (common random numbers), with static DHAAD 
 Reassignments and signalling are per node-hour. °: with a fresh seed.
 Gap closed: between the peak load of static DHAAD and of the LPT reference; void if more
 packets are lost; - if there is no gap, or the traffic is elastic.
-Achievable: the gap that can be closed without knowledge of future traffic.
+Causal LPT: the gap that LPT closes from past traffic alone; a policy can close more.
 Worse, better: significantly, after Holm''s correction over the whole benchmark suite.
 ';
 
