@@ -197,6 +197,22 @@ double analysis_unresolved_below_s(analysis_results *results, const char *run_id
     return value < shortest_s ? shortest_s : 0;
 }
 
+static double overshoot_of(analysis_results *results, const char *run_ids,
+                           const analysis_metric_row *row)
+{
+    for (const omission *o = omissions; o < omissions + G_N_ELEMENTS(omissions); o++) {
+        const analysis_cases cases = {o->cases, run_ids, row->of_class, 0};
+        if (o->cases != ANALYSIS_NO_CASES && omission_applies(o, row))
+            return analysis_overshoot_s(results, &cases, needed_survival(row));
+    }
+    return NAN;
+}
+
+const char *analysis_bound_words(const analysis_accuracy *a)
+{
+    return !a->lower_bound ? "" : a->overshoot_s == 0 ? "at least " : "probably at least ";
+}
+
 analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *run_ids,
                                        const analysis_metric_row *row, const analysis_means *means)
 {
@@ -206,6 +222,8 @@ analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *ru
     analysis_accuracy a = {.censored = is_censored(results, run_ids, row, means),
                            .coarse_s = analysis_coarse_resolution_s(results, run_ids, row->name)};
     a.lower_bound = a.censored || a.coarse_s > 0;
+    if (a.censored && analysis_is_estimated(row->name))
+        a.overshoot_s = overshoot_of(results, run_ids, row);
     if (!a.lower_bound)
         a.unresolved_below_s = analysis_unresolved_below_s(results, run_ids, row, mean);
     return a;

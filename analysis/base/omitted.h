@@ -22,6 +22,9 @@ typedef struct analysis_accuracy {
     bool censored;
     double coarse_s;            /* sparse traffic may hide this much of each outage; or 0 */
     bool lower_bound;           /* one of the two above applies */
+    /* A censored Kaplan-Meier estimate is no strict bound, and can be too high by this much. It is
+     * 0 for other values, and NAN if the results do not have the single cases. */
+    double overshoot_s;
     double unresolved_below_s;  /* fluid mode shows only that the outage is below this; or 0 */
 } analysis_accuracy;
 
@@ -31,6 +34,8 @@ analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *ru
 /* Like analysis_accuracy_of, with the means that the results file has. */
 analysis_accuracy analysis_runs_accuracy(analysis_results *results, const analysis_runs *runs,
                                          const analysis_metric_row *row);
+/* Returns the words that precede the value in a sentence, such as "at least ", or "". */
+const char *analysis_bound_words(const analysis_accuracy *accuracy);
 /* Returns only its member `censored`. */
 bool analysis_runs_are_censored(analysis_results *results, const analysis_runs *runs,
                                 const analysis_metric_row *row);

@@ -27,5 +27,7 @@ analysis_order analysis_order_of(const analysis_metric_row *row, const analysis_
         return ANALYSIS_ORDER_UNRESOLVED;
     if (size < fmax(lower->accuracy.coarse_s, sparseness_bias_s(row, lower, higher)))
         return ANALYSIS_ORDER_COARSE;
-    return lower->accuracy.censored ? ANALYSIS_ORDER_CENSORED : ANALYSIS_ORDER_KNOWN;
+    if (lower->accuracy.censored)
+        return ANALYSIS_ORDER_CENSORED;
+    return size < higher->accuracy.overshoot_s ? ANALYSIS_ORDER_ESTIMATED : ANALYSIS_ORDER_KNOWN;
 }

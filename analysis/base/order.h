@@ -15,6 +15,7 @@ typedef enum analysis_order {
     ANALYSIS_ORDER_KNOWN,
     ANALYSIS_ORDER_UNRESOLVED,  /* fluid mode does not resolve the difference */
     ANALYSIS_ORDER_COARSE,      /* the gaps between packets may account for the difference */
+    ANALYSIS_ORDER_ESTIMATED,   /* the higher mean may overshoot by the whole difference */
     ANALYSIS_ORDER_CENSORED     /* the true value behind the lower mean may exceed any other */
 } analysis_order;
 

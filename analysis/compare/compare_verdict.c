@@ -94,7 +94,7 @@ static char *cost_text(const analysis_compared *m, guint policy)
     const bool is_bound = cell->accuracy.lower_bound;
     const bool drops_limit = is_bound && strcmp(rest, " at most") == 0;
     return g_strdup_printf("%.*s%s%s%s", (int)(at - m->row->counted), m->row->counted,
-                           is_bound ? "at least " : "", figure, drops_limit ? "" : rest);
+                           analysis_bound_words(&cell->accuracy), figure, drops_limit ? "" : rest);
 }
 
 static GString *costs(const verdict *v)

@@ -442,8 +442,8 @@ Test(analysis_conclusions, a_time_that_is_a_lower_bound_is_marked)
                 " ('downloads', 80), ('downloads_unfinished', 20), ('download_time_mean', 2),"
                 " ('download_time_mean@a', 2), ('signalling_bytes_per_mn_hour', 1))");
     g_autoptr(analysis_drawing) trade = figure("trade-off"), classes = figure("classes");
-    SAYS(trade->script, "arrows: lower bounds(.|\n)*set arrow from first 0.001, first 2 ");
-    SAYS(classes->script, "Arrows: lower bounds(.|\n)*title 'static-dhaad'");
+    SAYS(trade->script, "arrows: likely too low(.|\n)*set arrow from first 0.001, first 2 ");
+    SAYS(classes->script, "Arrows: likely too low(.|\n)*title 'static-dhaad'");
     g_autoptr(analysis_drawing) d = figure("load-distribution");
     SAYS(d->script, "downloads unfinished: 20.0 %");
 }
