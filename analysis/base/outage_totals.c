@@ -90,10 +90,10 @@ const char *analysis_outage_totals_note(analysis_results *r, const char *ids, in
         return NULL;
     g_string_append(values, label);
     if (configurations > MOST_CONFIGURATIONS)
-        g_string_append_printf(values, "; %d more not listed (see view outages)",
+        g_string_append_printf(values, "; and likewise in %d more (see view outages)",
                                configurations - MOST_CONFIGURATIONS);
-    return analysis_print("Outage statistics pool %s%s%s. Mean total outage time per node, "
-                          "direction and failure: %s", is_mixed ? "unlike failures" : "",
+    return analysis_print("Outage statistics pool %s%s%s. Mean total outage time per affected "
+                          "node, direction and failure: %s", is_mixed ? "unlike failures" : "",
                           is_mixed && is_repeated ? " and " : "",
                           is_repeated ? "repeated outages of the same nodes" : "", values->str);
 }

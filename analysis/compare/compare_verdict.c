@@ -337,7 +337,7 @@ static void put_changes(const verdict *v)
     if (!has_paired_values(v))
         analysis_format_wrap(v->out, "Not compared: no replication has a value under both.");
     else if (has_uncounted(v))
-        analysis_format_wrap(v->out, "No verdict: some differences cannot be counted.");
+        analysis_format_wrap(v->out, "No verdict: some differences are not comparable.");
     else if (cost->len > 0)
         analysis_format_wrap(v->out, analysis_print("It shows no benefit that is significant%s.",
             has_small_difference(v) ? " and large enough to matter" : ""));

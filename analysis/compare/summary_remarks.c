@@ -83,12 +83,13 @@ static void put_counted_nodes(analysis_results *r, const char *ids, GString *out
                                                " GROUP BY run_id ORDER BY 1 DESC", ids);
     if (failures > 0 && analysis_scale_of(r, ids) <= 1)
         analysis_format_wrap(out, analysis_print("Nodes hit by failures, and nodes without loss, "
-            "count only nodes with traffic%s.", failures > 1 ? ", once for each failure" : ""));
+            "count only nodes with measured traffic%s.",
+            failures > 1 ? ", once for each failure" : ""));
 }
 
 static void put_return_remark(analysis_results *r, const char *ids, GString *out)
 {
-    if (analysis_metric(r, &(analysis_runs){.ids = (char *)ids}, "return_share_time").n > 0)
+    if (analysis_metric(r, &(analysis_runs){.ids = (char *)ids}, "returns").mean > 0)
         analysis_format_wrap(out, "Returns and overshoot are relative to the mean load of the "
                                   "agents, not to capacity. The overshoot is observed until the "
                                   "next failure.");

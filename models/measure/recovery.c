@@ -14,7 +14,8 @@ static const model_metric rows[] = {
      .help = "time from this agent's last failure until the last packet that was lost because of "
              "it, which is when the last of its nodes is served again. A node that a surviving "
              "agent rejects, for example because it is full, stops counting at that rejection. "
-             "If an outage is unfinished, the time is a lower bound",
+             "If an outage is unfinished, the time is a lower bound. Losses at a VRRP failback do "
+             "not count",
      .from = "the agent's last failure", .undefined = "it has not failed"},
 };
 
