@@ -21,7 +21,7 @@ static void add_overloads(analysis_results *r, int64_t run_id, const analysis_ag
         if (named == 0)
             g_string_append_printf(out, "%s was overloaded", story->self->name);
         if (named == 0 && periods > MOST_NAMED)
-            g_string_append_printf(out, " for %.0f s in %d periods, the longest",
+            g_string_append_printf(out, " for %.0f s in %d periods, the three longest",
                                    sqlite3_column_double(s, 3), periods);
         g_string_append_printf(out, "%s from %s to %s", named++ > 0 ? "," : "",
                                analysis_time_text(story->clock_s, sqlite3_column_double(s, 0), -1),

@@ -320,7 +320,8 @@ static void put_loss_lane(analysis_plot *p, const analysis_unserved *u, guint g)
     const bool understates = !u->counts_failed &&
                              has_downloads(p->results, analysis_plot_run(p, g));
     const char *heading = analysis_print(
-        "packets lost per second: up to %s (mean traffic: %s packets/s%s)",
+        "packets lost per second%s: up to %s (mean traffic: %s packets/s%s)",
+        u->runs[g].loss_from_s > u->from_s ? ", where recorded" : "",
         analysis_format_count(u->runs[g].loss.most),
         analysis_format_count(ceil(u->runs[g].mean_packets)),
         understates ? "; stalled downloads send few" : "");

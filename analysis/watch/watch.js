@@ -64,7 +64,8 @@ class Page {
         const agents = this.legend(['bar', '', 'load; the line marks the capacity'],
             ...(run.agents.some(agent => agent.queue_limit || agent.queue_limit_bytes)
                 ? [['thin', 'var(--lost)', 'queue; at the line, the buffer is full']] : []),
-            ['dot', '', run.bypassed ? 'a node' : 'a node: the larger, the more traffic']);
+            ['dot', '', run.bypassed ? 'a node'
+                : 'a node: the larger, the more traffic in the current block of 10 s, such as 20 s to 30 s']);
         const cells = this.legend(run.run.fluid[0] ? ['', '', 'losses are not marked in fluid mode']
             : ['dot', 'var(--lost)', 'a packet of it is dropped in this second'],
             ['dot hollow', '', (run.home.cell.length ? 'it is at home and needs no agent, or ' : '') + 'it has no agent' +
