@@ -82,7 +82,7 @@ struct analysis_unserved {
 
 /* A rejected node that registers within this time has only tried the next agent, and is not counted
  * as being without service. */
-static const double NEXT_ATTEMPT_S = 2;
+enum { NEXT_ATTEMPT_S = 2 };
 
 typedef struct count_change {
     double t_s;
@@ -152,6 +152,15 @@ static GArray *read_count_changes(analysis_results *r, int64_t run_id, const ana
     }
     g_array_sort(changes, by_change_time);
     return changes;
+}
+
+char *analysis_rejected_periods_sql(analysis_results *r, int64_t run_id)
+{
+    return g_strdup_printf(
+        "WITH period(node, from_s, to_s, at_failed) AS (" PERIODS ") SELECT node,"
+        " CAST(from_s * 1000 AS INT) AS began, CAST(to_s * 1000 AS INT) AS ended FROM period"
+        " WHERE to_s - from_s >= %d", has_abandoned(r, run_id), knows_victims(r, run_id), false,
+        !analysis_lacks_session_ends(r, run_id), NEXT_ATTEMPT_S);
 }
 
 static double step_start_s(const analysis_unserved *u, int step)
@@ -340,6 +349,22 @@ void analysis_unserved_draw(analysis_plot *p, const analysis_unserved *u, guint 
     if (has_loss_lane(u, g))
         put_loss_lane(p, u, g);
     p->panel = above;           /* the figure derives its tics from the size of its own panels */
+}
+
+/* A draining agent rejects a refresh with status 129, but keeps the binding. */
+void analysis_unserved_tell_overlap(analysis_plot *p, const analysis_unserved *u)
+{
+    for (guint g = 0; g < p->shown; g++) {
+        if (u->runs[g].nodes.most > 0 &&
+            analysis_any(p->results, "SELECT 1 FROM failure f JOIN event e USING (run_id)"
+                         " WHERE run_id = %" G_GINT64_FORMAT " AND f.kind = 'leave'"
+                         " AND e.kind = 'refused' AND detail = '129' AND to_node_id = node_id",
+                         analysis_plot_run(p, g))) {
+            analysis_plot_warn(p, "A draining agent's count includes nodes that it has rejected, "
+                                  "until their bindings end; the lane counts them too");
+            return;
+        }
+    }
 }
 
 /* An agent serves at most the nodes whose last event names it. */

@@ -20,6 +20,12 @@ bool analysis_unserved_any(const analysis_unserved *unserved, guint group);
  * axis. The last group gets the labels of the time axis. */
 void analysis_unserved_draw(analysis_plot *plot, const analysis_unserved *unserved, guint group);
 
+/* Returns a query of run ?1 for the periods (node, began, ended; in ms) in which the lane counts a
+ * node as rejected. An agent may still have a binding for the node. g_free. */
+char *analysis_rejected_periods_sql(analysis_results *results, int64_t run_id);
+/* Adds a note if the lanes may count nodes that a draining agent's node count includes too. */
+void analysis_unserved_tell_overlap(analysis_plot *plot, const analysis_unserved *unserved);
+
 /* Removes the nodes that gave up their agent from the node counts of a run. agents: its
  * analysis_agent_samples. Returns false if the run has such nodes, but does not tell whose they
  * were. */

@@ -12,6 +12,7 @@
 #include "analysis/base/losses.h"
 #include "analysis/base/probes.h"
 #include "analysis/figures/plot_draw.h"
+#include "analysis/figures/unserved.h"
 #include "analysis/base/samples.h"
 
 #define OF_CLASS(metric) \
@@ -198,6 +199,9 @@ void analysis_watch_run(analysis_results *r, int64_t run_id, GString *out)
         g_string_append_printf(out, ",\"%s\":", tables[i].name);
         put_page_table(r, run_id, tables[i].sql, out);
     }
+    g_autofree char *rejected = analysis_rejected_periods_sql(r, run_id);
+    g_string_append(out, ",\"rejected\":");
+    put_page_table(r, run_id, rejected, out);
     g_string_append_printf(out, ",\"transfers\":\"%s\"", analysis_transfers_word(r, run_id));
     g_string_append(out, ",\"branches\":{");
     put_words(r, run_id, "SELECT DISTINCT " ANALYSIS_BRANCH " FROM decision JOIN run"

@@ -254,20 +254,30 @@ class Run {
         return t < (agent.joins ?? 0) ? 'not joined' : null;
     }
 
+    /* The nodes that have a period of the table around t. */
+    nodesDuring(periods, t) {
+        return new Set(periods.node.filter((_, i) => periods.began[i] <= t && t < periods.ended[i]).map(id => this.nodeOf.get(id)));
+    }
+
+    /* Nodes that were rejected and have found no other agent. A draining agent may still forward their packets. */
+    rejectedAt(t) {
+        return this.nodesDuring(this.rejected, t);
+    }
+
     /* Nodes whose registration has expired. They drop their packets, even if an agent still has a binding. */
     expiredAt(t) {
-        const e = this.expiries;
-        return new Set(e.node.filter((_, i) => e.began[i] <= t && t < e.ended[i]).map(id => this.nodeOf.get(id)));
+        return this.nodesDuring(this.expiries, t);
     }
 
     /* Divides the nodes that agents have by their state. An agent that hangs or is isolated keeps its nodes, but forwards
      * nothing. */
     countByState(groups, t) {
-        const expired = this.expiredAt(t), counts = {bound: 0, atFailed: 0, expired: 0};
+        const expired = this.expiredAt(t), rejected = this.rejectedAt(t);
+        const counts = {bound: 0, atFailed: 0, rejected: 0, expired: 0};
         groups.forEach((nodes, i) => {
             const failed = this.absenceAt(this.agents[i], t) === 'failed';
             for (const node of nodes)
-                counts[failed ? 'atFailed' : expired.has(node) ? 'expired' : 'bound']++;
+                counts[failed ? 'atFailed' : rejected.has(node) ? 'rejected' : expired.has(node) ? 'expired' : 'bound']++;
         });
         return counts;
     }
