@@ -208,6 +208,14 @@ static double overshoot_of(analysis_results *results, const char *run_ids,
     return NAN;
 }
 
+static bool is_untimed(analysis_results *results, const char *run_ids,
+                       const analysis_metric_row *row)
+{
+    const analysis_cases outages = {ANALYSIS_OUTAGES, run_ids, row->of_class, 0};
+    return g_regex_match_simple("^failure_outage_(mean|median|p99)", row->name, 0, 0) &&
+           analysis_outages_are_untimed(results, &outages);
+}
+
 const char *analysis_bound_words(const analysis_accuracy *a)
 {
     return !a->lower_bound ? "" : a->overshoot_s == 0 ? "at least " : "probably at least ";
@@ -221,7 +229,7 @@ analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *ru
         return (analysis_accuracy){0};
     analysis_accuracy a = {.censored = is_censored(results, run_ids, row, means),
                            .coarse_s = analysis_coarse_resolution_s(results, run_ids, row->name)};
-    a.lower_bound = a.censored || a.coarse_s > 0;
+    a.lower_bound = a.censored || a.coarse_s > 0 || is_untimed(results, run_ids, row);
     if (a.censored && analysis_is_estimated(row->name))
         a.overshoot_s = overshoot_of(results, run_ids, row);
     if (!a.lower_bound)
@@ -246,7 +254,8 @@ bool analysis_outages_give_lower_bound(analysis_results *results, const analysis
     const analysis_metric_row *row = analysis_metric_row_find("failure_outage_mean");
     const analysis_censoring c = analysis_censoring_of(results, outages);
     const double limit = tolerated_share(row);
-    return c.censored > limit * c.all && censoring_bounds(results, outages, row, limit);
+    return (c.censored > limit * c.all && censoring_bounds(results, outages, row, limit)) ||
+           analysis_outages_are_untimed(results, outages);
 }
 
 typedef struct stored_runs {

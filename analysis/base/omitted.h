@@ -21,7 +21,7 @@ typedef struct analysis_accuracy {
      * left count only if the longest cases are among them. */
     bool censored;
     double coarse_s;            /* sparse traffic may hide this much of each outage; or 0 */
-    bool lower_bound;           /* one of the two above applies */
+    bool lower_bound;           /* one of the two above, or analysis_outages_are_untimed */
     /* A censored Kaplan-Meier estimate is no strict bound, and can be too high by this much. It is
      * 0 for other values, and NAN if the results do not have the single cases. */
     double overshoot_s;
@@ -46,7 +46,7 @@ bool analysis_runs_understate(analysis_results *results, const analysis_runs *ru
  * returns the shortest duration that they do resolve. Otherwise returns 0. */
 double analysis_unresolved_below_s(analysis_results *results, const char *run_ids,
                                    const analysis_metric_row *row, double value);
-/* Is the mean of some outages, such as those of one failure, censored? */
+/* Is the mean of some outages, such as those of one failure, censored or untimed? */
 bool analysis_outages_give_lower_bound(analysis_results *results, const analysis_cases *outages);
 
 /* Is the metric a Kaplan-Meier estimate whose censored cases are due to departures, and leave it

@@ -86,12 +86,56 @@ double analysis_coarse_resolution_s(analysis_results *r, const char *ids, const 
         " WHERE outage_s > 0 AND " IS_COARSE("gap_s", "outage_s"), metric, ids, ids);
 }
 
+/* SQL: the outages of the runs %s (twice), unless fluid mode cannot resolve them. */
+#define RESOLVED_OUTAGES \
+    "(SELECT * FROM outage WHERE run_id IN (%s)" \
+    " AND run_id NOT IN (SELECT run_id FROM (" UNRESOLVED_RUNS ")))"
+
+/* SQL: more than a fifth of a group of outages have length 0, because the node lost one packet and
+ * sent no other until service had returned. The metric failure_outage_gap is a median over all
+ * classes, so it does not reveal a minority of slow senders. */
+#define MANY_UNTIMED "avg(ended_ns = began_ns AND NOT censored) > 0.2"
+
+bool analysis_outages_are_untimed(analysis_results *r, const analysis_cases *outages)
+{
+    const char *ids = outages->run_ids;
+    if (!analysis_has_table(r, "outage"))
+        return false;
+    char *of_class = sqlite3_mprintf(" JOIN node_class USING (run_id, mn_id) WHERE class = %Q AND",
+                                     outages->of_class);
+    const bool untimed = analysis_number(r,
+        "SELECT coalesce(" MANY_UNTIMED ", 0) FROM " RESOLVED_OUTAGES "%s"
+        " %" G_GINT64_FORMAT " IN (0, failure)",
+        ids, ids, outages->of_class ? of_class : " WHERE", outages->failure) > 0;
+    sqlite3_free(of_class);
+    return untimed;
+}
+
+/* Does analysis_outages_are_untimed hold for some policy, in all nodes or in one class? */
+static bool has_untimed_outages(analysis_results *r, const char *ids)
+{
+    if (!analysis_has_table(r, "outage"))
+        return false;
+    if (analysis_any(r, "SELECT 1 FROM " RESOLVED_OUTAGES " JOIN run USING (run_id)"
+                        " GROUP BY policy HAVING " MANY_UNTIMED, ids, ids))
+        return true;
+    return analysis_has_table(r, "node_class") && analysis_any(r,
+        "SELECT 1 FROM " RESOLVED_OUTAGES " JOIN run USING (run_id)"
+        " JOIN node_class USING (run_id, mn_id) GROUP BY policy, class HAVING " MANY_UNTIMED,
+        ids, ids);
+}
+
+static const char *silent_nodes_note(const char *behaviour)
+{
+    return analysis_print("Outages are detected only through packet loss, so those of nodes that "
+                          "%s may be far longer than shown. To measure them, add a [traffic NAME] "
+                          "section with model = cbr and probe = on", behaviour);
+}
+
 static const char *sparse_traffic_note(analysis_results *r, const char *ids)
 {
     if (has_outages_of_pausing_nodes(r, ids))
-        return "Outages are detected only through packet loss, so those of nodes that pause "
-               "between calls or bursts may be far longer than shown. To measure them, add a "
-               "[traffic NAME] section with model = cbr and probe = on";
+        return silent_nodes_note("pause between calls or bursts or that send rarely");
     /* The points of a sweep differ in their traffic, so each has a resolution of its own. */
     const double gap_s = analysis_number(r,
         "SELECT max(gap_s) FROM (SELECT"
@@ -102,10 +146,11 @@ static const char *sparse_traffic_note(analysis_results *r, const char *ids)
         "  AND name IN ('failure_outage_gap', 'failure_outage_mean') GROUP BY policy,"
         "  (SELECT group_concat(p.value) FROM sweep_point p WHERE p.run_id = run.run_id))"
         " WHERE " IS_COARSE("gap_s", "mean_s"), ids, ids);
-    return gap_s > 0 ? analysis_print("Outages are detected only through packet loss, so they may "
-                                      "be about %s longer than shown. For a finer resolution, let "
-                                      "the nodes send more packets per second",
-                                      analysis_format_seconds(gap_s)) : NULL;
+    if (gap_s > 0)
+        return analysis_print("Outages are detected only through packet loss, so they may be about "
+                              "%s longer than shown. For a finer resolution, let the nodes send "
+                              "more packets per second", analysis_format_seconds(gap_s));
+    return has_untimed_outages(r, ids) ? silent_nodes_note("send rarely") : NULL;
 }
 
 /* Joins two notes, either of which may be NULL. */

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "analysis/base/censoring.h"
 #include "analysis/base/results.h"
 
 /* With `probe = on`, only the nodes that have probe traffic can have an outage. If an agent failed
@@ -29,6 +30,9 @@ const char *analysis_resolved_outages_note(analysis_results *results, const char
  * a node's packets in these runs, returns that time: the outages may be that much longer. Otherwise
  * returns 0. */
 double analysis_coarse_resolution_s(analysis_results *results, const char *ids, const char *metric);
+
+/* Do more than a fifth of these outages consist of one lost packet, and so count as 0 s? */
+bool analysis_outages_are_untimed(analysis_results *results, const analysis_cases *outages);
 
 /* The shortest outage, in seconds, that all these runs resolve. It is 0 unless some measure outages
  * on fluid traffic. */
