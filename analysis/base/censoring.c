@@ -134,7 +134,8 @@ double analysis_overshoot_s(analysis_results *r, const analysis_cases *cases, do
     while (analysis_row(r, s)) {
         const int64_t all = sqlite3_column_int64(s, 2), at_risk = all - seen++;
         const double plain = (double)at_risk / (double)all;
-        /* A mean is the area under its curve, and a percentile the time spent above a level. */
+        /* The mean is the area under the survival function. A percentile is the time for which
+         * that function stays above a level, such as 0.01 for p99. */
         const double gap = above == 0 ? survival - plain
             : (survival > above + ROUNDING) - (plain > above + ROUNDING);
         if (gap > ROUNDING)

@@ -2,8 +2,8 @@
 
 #include "analysis/base/failback.h"
 
-/* A master gives up its group only when the advertisement of the returned agent has reached it, so
- * an outage may begin shortly before that event. */
+/* The event `group-given-up` is recorded only when the interim master receives the recovered
+ * agent's VRRP advertisement. Outages that begin up to 1 s earlier also belong to the failback. */
 const char *analysis_failback_note(analysis_results *r, const char *ids)
 {
     const bool has_outages = analysis_has_table(r, "outage") && analysis_any(r,

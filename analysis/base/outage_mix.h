@@ -19,7 +19,8 @@ const char *analysis_outage_mix_reason(analysis_results *results, const char *id
  * for several failures of one kind, and for short outages of additional nodes. */
 const char *analysis_unstated_mix_reason(analysis_results *results, const char *ids,
                                          const char *other_ids);
-/* Like analysis_outage_mix_reason, for the median or the 99th percentile of outages, which the mix
- * of failures may shift although the means are comparable. Returns NULL for any other metric. */
+/* Like analysis_outage_mix_reason, but for the median or the 99th percentile of the outages. These
+ * may differ merely because different failures caused the outages, even if the means do not.
+ * Returns NULL for any other metric. */
 const char *analysis_percentile_mix_reason(analysis_results *results, const char *ids,
                                            const char *other_ids, const char *metric);
