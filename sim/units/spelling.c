@@ -93,7 +93,8 @@ char *sim_spelling_comma_doubt(const char *text)
         if (p > text && g_ascii_isdigit(p[-1]) && g_ascii_isdigit(p[1]))
             return g_strdup_printf("`%s` is ambiguous: a comma between digits may be a decimal "
                                    "point, a thousands separator or part of a list; write a number "
-                                   "as `2.5` or `2500`, and give each its unit", text);
+                                   "without the comma, as `2.5` or `2500`; in a list, give each "
+                                   "its unit", text);
     return NULL;
 }
 
