@@ -15,5 +15,5 @@ const char *analysis_failback_note(analysis_results *r, const char *ids)
         " SELECT 1 FROM back CROSS JOIN outage o USING (run_id, failure)"
         " WHERE began_ns > max(back.ended_ns, at_ns - 1e9)", ids);
     return has_outages ? "Outages include those at a VRRP failback, which may be much shorter or "
-                         "longer than those at the failure; see `mip6sim explain`" : NULL;
+                         "longer. To exclude them, set system.preempt = off" : NULL;
 }

@@ -10,6 +10,8 @@
  * in these runs and other nodes may exist, returns a sentence that says so, without a full stop.
  * Otherwise NULL. */
 const char *analysis_probe_note(analysis_results *results, const char *ids);
+/* What a note on a terminal adds to that sentence. */
+#define ANALYSIS_PROBE_ADVICE ". To count all nodes, give that traffic to each of them"
 
 /* If some interruptions could not be attributed, or a failed agent served only nodes without probe
  * traffic, returns a note that says so and gives the remedy, without a final full stop. Otherwise

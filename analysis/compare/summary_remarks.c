@@ -47,9 +47,10 @@ static void put_summary_notes(analysis_results *r, const char *ids, const analys
     const char *transient = analysis_transient_note(r, ids);
     if (transient)
         g_ptr_array_add(notes, g_strdup(transient));
-    const char *changed = analysis_changed_defaults_note(r, ids);
+    const char *changed = style->brief ? NULL : analysis_changed_defaults_note(r, ids);
     if (changed)
-        g_ptr_array_add(notes, g_strdup_printf("%c%s", g_ascii_tolower(*changed), changed + 1));
+        g_ptr_array_add(notes, g_strdup_printf("%c%s" ANALYSIS_DEFAULTS_ADVICE,
+                                               g_ascii_tolower(*changed), changed + 1));
     if (notes->len > 0 || style->brief)
         g_string_append(out, "\n");
     for (guint i = 0; i < notes->len && i < MAX_NOTES; i++) {
@@ -81,7 +82,7 @@ static void put_counted_nodes(analysis_results *r, const char *ids, GString *out
 {
     const double failures = analysis_number(r, "SELECT count(*) FROM failure WHERE run_id IN (%s)"
                                                " GROUP BY run_id ORDER BY 1 DESC", ids);
-    if (failures > 0 && analysis_scale_of(r, ids) <= 1)
+    if (failures > 0)
         analysis_format_wrap(out, analysis_print("Nodes hit by failures, and nodes without loss, "
             "count only nodes with measured traffic%s.",
             failures > 1 ? ", once for each failure" : ""));
@@ -109,21 +110,37 @@ static void put_outage_mix(analysis_results *r, const GPtrArray *groups, GString
     }
 }
 
-/* Load excludes signalling, so queues can overflow although no agent is overloaded. Without this
- * remark, that would look like a contradiction. */
+/* SQL: the packets that full queues dropped in the run of the row `sent`. */
+#define QUEUE_DROPS(TABLE) \
+    "(SELECT total(packets) FROM " TABLE " l WHERE l.run_id = sent.run_id AND cause = 'queue-full')"
+
+/* Load excludes signalling, so queues can overflow although no agent is overloaded. A short burst
+ * of data does the same, so the remark requires that the queues dropped much signalling. */
 static void put_signalling_remark(analysis_results *r, const char *ids, GString *out)
 {
     static const double NOTICEABLE = 0.01;      /* of the packets sent */
-    if (analysis_has_table(r, "measured_loss") &&
-        analysis_has_much_signalling(r, ids) && analysis_any(r,
-            "SELECT 1 FROM metric sent JOIN metric calm USING (run_id) WHERE run_id IN (%s)"
-            " AND sent.name = 'sent_packets' AND calm.name = 'overloaded_seconds'"
-            " AND calm.value = 0 AND sent.node_id IS NULL AND calm.node_id IS NULL"
-            " AND sent.value * %g <"
-            " (SELECT total(packets) FROM measured_loss l WHERE l.run_id = sent.run_id"
-            "  AND cause = 'queue-full')", ids, NOTICEABLE))
-        analysis_format_wrap(out, "Load and overload exclude signalling, which also fills the "
-                                  "queues.");
+    static const double MUCH = 0.1;             /* of the packets dropped */
+    if (!analysis_has_table(r, "measured_loss") || !analysis_has_table(r, "application_loss"))
+        return;
+    const double share = analysis_number(r,
+        "SELECT max(1 - " QUEUE_DROPS("application_loss") " / " QUEUE_DROPS("loss") ")"
+        " FROM metric sent JOIN metric calm USING (run_id) WHERE run_id IN (%s)"
+        " AND sent.name = 'sent_packets' AND calm.name = 'overloaded_seconds'"
+        " AND calm.value = 0 AND sent.node_id IS NULL AND calm.node_id IS NULL"
+        " AND sent.value * %g < " QUEUE_DROPS("measured_loss"), ids, NOTICEABLE);
+    if (share >= MUCH)
+        analysis_format_wrap(out, analysis_print("Load and overload exclude signalling, which was "
+            "up to %.0f %% of the packets that full queues dropped; see `mip6sim explain`.",
+            100 * share));
+}
+
+/* The short form names the estimator only for outages, since a note may give their plain mean. */
+static void put_estimate_remark(analysis_results *r, const char *ids, const analysis_style *style,
+                                GString *out)
+{
+    const analysis_runs runs = {.ids = (char *)ids};
+    if (!style->brief || analysis_metric(r, &runs, "failure_outages_unfinished").mean > 0)
+        put_sentence_if_any(analysis_estimate_note(r, ids), out);
 }
 
 /* Names the breakdowns that the short form omits, as a continuation of its last sentence. */
@@ -141,14 +158,15 @@ static const char *breakdown_words(analysis_results *r, const char *ids)
 void analysis_summary_remarks(analysis_results *r, const GPtrArray *groups, const char *ids,
                               const analysis_style *style, GString *out)
 {
-    if (!style->brief) {
-        if (analysis_scale_of(r, ids) <= 1)     /* A sample has no balance of nodes. */
-            put_sentence_if_any(analysis_weighted_nodes_note(r, ids, "jain_mn"), out);
-        put_sentence_if_any(analysis_estimate_note(r, ids), out);
-    }
-    put_sentence_if_any(analysis_drain_note(r, ids), out);
+    /* A sample has no rows for the balance of nodes, the nodes hit by failures, or returns. */
+    const bool has_all_rows = !style->brief && analysis_scale_of(r, ids) <= 1;
+    if (has_all_rows)
+        put_sentence_if_any(analysis_weighted_nodes_note(r, ids, "jain_mn"), out);
+    put_estimate_remark(r, ids, style, out);
+    if (!style->brief)
+        put_sentence_if_any(analysis_drain_note(r, ids), out);
     put_idle_remarks(r, groups, out);
-    if (!style->brief) {
+    if (has_all_rows) {
         put_counted_nodes(r, ids, out);
         put_return_remark(r, ids, out);
     }
