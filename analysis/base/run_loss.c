@@ -27,10 +27,8 @@ const char *analysis_run_backlog_words(analysis_results *r, int64_t run_id, cons
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
         "SELECT total(iif(run_id = ?1, share, 0)), max(share), count(*) FROM"
-        " (SELECT run_id, total(iif(name = 'in_flight_packets', value, 0)) /"
-        "  total(iif(name = 'sent_packets', value, 0)) AS share FROM metric WHERE run_id IN (%s)"
-        "  AND node_id IS NULL AND name IN ('in_flight_packets', 'sent_packets') GROUP BY run_id)",
-        ids);
+        " (SELECT run_id, (" ANALYSIS_IN_FLIGHT_SHARE("run.run_id") ") AS share FROM run"
+        "  WHERE run_id IN (%s))", ids);
     if (!analysis_row(r, s) || sqlite3_column_double(s, 1) <= ANALYSIS_LEAST_BACKLOG)
         return "";
     const char *own = loss_percent(sqlite3_column_double(s, 0));

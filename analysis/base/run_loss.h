@@ -10,6 +10,12 @@
  * A short run without any backlog can end with 1 % of its packets in flight. */
 #define ANALYSIS_LEAST_BACKLOG 0.02
 
+/* SQL: a query for `share`, the share of its sent packets that a run had in flight at its end. */
+#define ANALYSIS_IN_FLIGHT_SHARE(run_id) \
+    "SELECT total(iif(name = 'in_flight_packets', value, 0)) /" \
+    " total(iif(name = 'sent_packets', value, 0)) AS share FROM metric q WHERE q.run_id = " run_id \
+    " AND node_id IS NULL AND name IN ('in_flight_packets', 'sent_packets')"
+
 /* The share of packets that were still queued at the end; 0 if it is negligible. */
 double analysis_queued_share(analysis_results *results, const analysis_runs *runs);
 /* ", 1.2 % still queued (worst of 4 runs: 6.4 %)" for a run and its replications ("1, 2, 3, 4"), to

@@ -34,10 +34,7 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
  * queue without a limit loses nothing, however overloaded its agent is. */
 #define BACKLOG \
     "(SELECT iif(share > " G_STRINGIFY(ANALYSIS_LEAST_BACKLOG) ", share, 0) FROM" \
-    " (SELECT total(iif(name = 'in_flight_packets', value, 0)) /" \
-    "  total(iif(name = 'sent_packets', value, 0)) AS share FROM metric q" \
-    "  WHERE q.run_id = near.run_id AND node_id IS NULL" \
-    "  AND name IN ('in_flight_packets', 'sent_packets')))"
+    " (" ANALYSIS_IN_FLIGHT_SHARE("near.run_id") "))"
 
 /* SQL: the replications of run ?1 that most policies have, the closest first. Arguments: the peers,
  * twice.
