@@ -107,7 +107,8 @@ const char *analysis_transient_note(analysis_results *results, const char *ids)
     if (affected == 0)
         return NULL;
     if (affected > MOST_NAMED)
-        g_string_append_printf(who, "; and %u more", affected - MOST_NAMED);
+        g_string_append_printf(who, "; also at %u other combination%s of policy and settings",
+                               affected - MOST_NAMED, affected - MOST_NAMED == 1 ? "" : "s");
     return analysis_print("queues had not yet drained when the warm-up ended in some runs (%s). To "
                           "exclude this transient, lengthen scenario.warm-up and scenario.duration "
                           "until the results no longer change", who->str);
