@@ -6,6 +6,14 @@
 
 #include "analysis/compare/compare_private.h"
 
+/* Every difference that does not count stands as flattered, even if it is not significant. */
+static analysis_standing listed_standing(const analysis_comparison *c, const analysis_compared *m,
+                                         guint policy)
+{
+    return analysis_not_counted(c, m, policy) ? ANALYSIS_FLATTERED
+                                              : analysis_standing_of(c, m, policy);
+}
+
 /* "loss at 80 %, 110 %; delay p99 at 7 of 9 points": where a policy has this standing. */
 static char *points_with(const GPtrArray *points, guint policy, analysis_standing standing)
 {
@@ -17,7 +25,7 @@ static char *points_with(const GPtrArray *points, guint policy, analysis_standin
         guint n = 0;
         ANALYSIS_EACH(const analysis_point, point, points) {
             const analysis_compared *m = analysis_compare_metric(point->c, any->name);
-            if (m && analysis_standing_of(point->c, m, policy) == standing)
+            if (m && listed_standing(point->c, m, policy) == standing)
                 g_string_append_printf(at, "%s%s", n++ > 0 ? ", " : "",
                                        analysis_point_name(point));
         }
@@ -43,7 +51,7 @@ static const char *bias_reasons(const GPtrArray *points, guint policy)
     guint n = 0;
     ANALYSIS_EACH(const analysis_point, point, points)
         ANALYSIS_EACH(const analysis_compared, m, point->c->metrics) {
-            if (analysis_standing_of(point->c, m, policy) != ANALYSIS_FLATTERED)
+            if (listed_standing(point->c, m, policy) != ANALYSIS_FLATTERED)
                 continue;
             reason = analysis_flattered(point->c, m, policy);
             analysis_list_bias(reasons, reason);

@@ -139,10 +139,7 @@ static char *other(const verdict *v, const analysis_compared *m)
 /* Why the metric's difference does not count, or NULL. */
 static const char *reason_against(const verdict *v, const analysis_compared *m)
 {
-    bool told = v->c->pairs->len == 1
-        ? !is_cost(v, m) && analysis_seems(v->c, m, v->policy) == ANALYSIS_FLATTERED
-        : stands(v, m, ANALYSIS_FLATTERED) || stands(v, m, ANALYSIS_UNSURE);
-    return told ? analysis_flattered(v->c, m, v->policy) : NULL;
+    return is_cost(v, m) ? NULL : analysis_not_counted(v->c, m, v->policy);
 }
 
 static char *flattered(const verdict *v, const analysis_compared *m)
