@@ -16,3 +16,11 @@ double analysis_agent_limit(analysis_results *r, int64_t run_id, int64_t agent, 
     sqlite3_bind_text(s, 3, key, -1, SQLITE_STATIC);
     return analysis_row(r, s) ? sqlite3_column_double(s, 0) : 0;
 }
+
+bool analysis_limits_each_group(analysis_results *r, const char *ids)
+{
+    return analysis_any(r, "SELECT 1 FROM run_param k JOIN run_param g USING (run_id)"
+                           " WHERE run_id IN (%s) AND k.key = 'system.kind'"
+                           " AND k.value = 'active-standby' AND g.key = 'system.groups'"
+                           " AND quantity(g.value) > 1", ids);
+}

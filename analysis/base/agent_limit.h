@@ -8,3 +8,7 @@
  * one; 0 if it has no limit. site_key is the name of the key in [site NAME]. */
 double analysis_agent_limit(analysis_results *results, int64_t run_id, int64_t agent,
                             const char *key, const char *site_key);
+
+/* Does any of these runs ("1, 2") have several VRRP groups? `max-bindings` then applies to each
+ * group, and the bindings of an agent that is master of several may exceed it. */
+bool analysis_limits_each_group(analysis_results *results, const char *ids);

@@ -138,6 +138,9 @@ static char *binding_limit_rows(analysis_results *r, int64_t run_id)
 
 const char *analysis_plot_full_tables(analysis_plot *p, int64_t run_id)
 {
+    /* The samples do not tell the bindings of an agent's VRRP groups apart. */
+    if (analysis_limits_each_group(p->results, analysis_print("%" G_GINT64_FORMAT, run_id)))
+        return NULL;
     g_autofree char *limits = binding_limit_rows(p->results, run_id);
     g_autoptr(sqlite3_stmt) s = analysis_query(p->results, run_id,
         "WITH agent(node_id, most) AS MATERIALIZED (VALUES %s)"

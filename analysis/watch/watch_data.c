@@ -184,6 +184,7 @@ void analysis_watch_run(analysis_results *r, int64_t run_id, GString *out)
                               " AND quantity(value) > 0) AS fluid FROM run WHERE run_id = ?1", out);
     g_string_append_printf(out, ",\"only_probes\":%d", analysis_probe_note(r, id) != NULL);
     g_string_append_printf(out, ",\"bypassed\":%d", analysis_has_route_optimisation(r, id));
+    g_string_append_printf(out, ",\"limit_per_group\":%d", analysis_limits_each_group(r, id));
     g_autofree char *aliased = analysis_aliased_agents(r, id, 1);
     g_string_append(out, ",\"aliased\":");
     analysis_json_string(out, aliased ? aliased : "");
