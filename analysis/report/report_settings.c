@@ -208,6 +208,20 @@ GPtrArray *analysis_report_settings(const analysis_page *page)
     return all;
 }
 
+/* A reader would take these keys for causes of the results. */
+static void put_lack_of_effect(analysis_page *page, const char *key)
+{
+    if (g_regex_match_simple("^mobile-nodes\\.(failure-detection|discovery)$", key, 0, 0) &&
+        analysis_any(page->results, "SELECT 1 FROM run_param WHERE run_id IN (%s) AND key ="
+                     " 'system.kind' AND value = 'active-standby'", page->subject->distinct))
+        analysis_page_put(page, " (no effect under active-standby)");
+    if (!g_regex_match_simple("^mobility\\.(speed|pause)", key, 0, 0))
+        return;
+    g_autofree char *movement = analysis_report_movement(page);
+    if (g_strcmp0(movement, "static") == 0)
+        analysis_page_put(page, " (no effect, since all nodes were static)");
+}
+
 static void put_setting_list(analysis_page *page, const GPtrArray *settings)
 {
     for (guint i = 0; i < settings->len; i++) {
@@ -215,6 +229,7 @@ static void put_setting_list(analysis_page *page, const GPtrArray *settings)
         analysis_page_put(page, "%s<code>%s = %s</code>", list_separator(i, settings->len), s->key,
                           shown_value(s->value));
         put_meaning(page, s->key, s->value);
+        put_lack_of_effect(page, s->key);
     }
 }
 

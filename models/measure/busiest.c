@@ -17,7 +17,7 @@ static const model_metric rows[] = {
              "mean_load, it averages neither over the run nor over agents, so it shows the "
              "smallest headroom",
      .undefined = "all agents have unlimited capacity, or less than a second was measured"},
-    {"backhaul_load", "busiest backhaul load", "1", LOAD, .per_class = true,
+    {"backhaul_load", "backhaul peak load, one way", "1", LOAD, .per_class = true,
      .help = "offered utilisation of the busier direction of the busiest site's backhaul" IN_PERIOD,
      .undefined = "no backhaul with a `rate` carried a packet"},
     {"home_link_load", "busiest home link port", "1", LOAD,
