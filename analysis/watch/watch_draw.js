@@ -197,7 +197,7 @@ function drawBindings(run, agent, x, y, wide, t, c, colours) {
     const bindings = agent.bindings[run.sampleAt(agent, t)] ?? 0, rejected = run.countRejected(agent, t - 10000, t);
     const [held, most] = [bindings, agent.max_bindings].map(n => n.toLocaleString('en'));
     c.fillStyle = !run.limit_per_group && bindings >= agent.max_bindings ? colours.lost : colours.ink;
-    c.fillText(run.limit_per_group ? `${held} bindings (max. ${most} per group)` : `${held} of ${most} bindings`, x, y, wide);
+    c.fillText(run.limit_per_group ? `${held} bindings (max. ${most}/group)` : `${held} of ${most} bindings`, x, y, wide);
     c.fillStyle = colours.lost;
     if (rejected)
         c.fillText(`rejected ${rejected.toLocaleString('en')} in 10 s`, x, y + LINE, wide);
