@@ -37,16 +37,18 @@ static queue_range queue_range_of(const GArray *queue, guint from, guint to)
     return q;
 }
 
-/* A run has a backlog from its start if its queues, at the end of the warm-up, are far longer than
- * at any time in the second half of the measurement. A backlog that drains slowly lasts into that
- * half; it shows as queues that are longer throughout the first quarter than in the last. */
+/* A run has a backlog from its start if its longest queue, at the end of the warm-up, is far longer
+ * than at any time in the second half of the measurement. A backlog that drains slowly lasts into
+ * that half; it shows as a queue that is longer throughout the first quarter than in the last. The
+ * sum of the queues would also fall if one agent recovers while another stays overloaded, which no
+ * warm-up excludes. */
 static void count_backlog(analysis_results *results, int64_t run_id, backlog_count *backlog)
 {
     enum { FACTOR = 2, MARGIN_PACKETS = 10 };
     const double warm_up_s = analysis_warm_up_s(results, run_id);
     g_autoptr(GArray) queue = g_array_new(FALSE, FALSE, sizeof(double));
     g_autoptr(sqlite3_stmt) s = analysis_query(results, run_id,
-        "SELECT t_ns / 1e9, sum(queue_packets) FROM ha_sample WHERE run_id = ?1"
+        "SELECT t_ns / 1e9, max(queue_packets) FROM ha_sample WHERE run_id = ?1"
         " GROUP BY t_ns ORDER BY t_ns");
     guint first = 0;            /* the first sample after the warm-up */
     while (analysis_row(results, s)) {
