@@ -9,6 +9,7 @@
 #include "analysis/base/each.h"
 #include "analysis/base/idle_failure.h"
 #include "analysis/base/outage_mix.h"
+#include "analysis/base/outage_totals.h"
 #include "analysis/base/probes.h"
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
@@ -32,6 +33,17 @@ static gboolean is_end_of_note(gpointer told, gpointer unused, gpointer note)
     return g_str_has_suffix(note, told);
 }
 
+/* The short form names the estimator only beside total outage times, which are plain means and
+ * would seem to contradict the table. */
+static const char *brief_outage_note(analysis_results *r, const char *ids)
+{
+    const analysis_runs runs = {.ids = (char *)ids};
+    const char *note = analysis_mean_outage_note(r, ids);
+    return analysis_metric(r, &runs, "failure_outages_unfinished").mean > 0 &&
+           analysis_outage_totals_note(r, ids, 0)
+        ? analysis_print("The table's mean outage is a Kaplan-Meier estimate. %s", note) : note;
+}
+
 /* Only the short form wraps notes, since scripts expect each on one line. */
 static void put_summary_notes(analysis_results *r, const char *ids, const analysis_style *style,
                               GString *out)
@@ -41,7 +53,7 @@ static void put_summary_notes(analysis_results *r, const char *ids, const analys
     for (guint i = notes->len; style->told && i-- > 0;)
         if (g_hash_table_find(style->told, is_end_of_note, g_ptr_array_index(notes, i)))
             g_ptr_array_remove_index(notes, i);
-    const char *coarse = style->brief ? analysis_mean_outage_note(r, ids) : NULL;
+    const char *coarse = style->brief ? brief_outage_note(r, ids) : NULL;
     if (coarse)
         g_ptr_array_insert(notes, 0, g_strdup_printf("%c%s", g_ascii_tolower(*coarse), coarse + 1));
     const char *transient = analysis_transient_note(r, ids);
@@ -134,15 +146,6 @@ static void put_signalling_remark(analysis_results *r, const char *ids, GString 
             100 * share));
 }
 
-/* The short form names the estimator only for outages, since a note may give their plain mean. */
-static void put_estimate_remark(analysis_results *r, const char *ids, const analysis_style *style,
-                                GString *out)
-{
-    const analysis_runs runs = {.ids = (char *)ids};
-    if (!style->brief || analysis_metric(r, &runs, "failure_outages_unfinished").mean > 0)
-        put_sentence_if_any(analysis_estimate_note(r, ids), out);
-}
-
 /* Names the breakdowns that the short form omits, as a continuation of its last sentence. */
 static const char *breakdown_words(analysis_results *r, const char *ids)
 {
@@ -162,9 +165,10 @@ void analysis_summary_remarks(analysis_results *r, const GPtrArray *groups, cons
     const bool has_all_rows = !style->brief && analysis_scale_of(r, ids) <= 1;
     if (has_all_rows)
         put_sentence_if_any(analysis_weighted_nodes_note(r, ids, "jain_mn"), out);
-    put_estimate_remark(r, ids, style, out);
-    if (!style->brief)
+    if (!style->brief) {
+        put_sentence_if_any(analysis_estimate_note(r, ids), out);
         put_sentence_if_any(analysis_drain_note(r, ids), out);
+    }
     put_idle_remarks(r, groups, out);
     if (has_all_rows) {
         put_counted_nodes(r, ids, out);
