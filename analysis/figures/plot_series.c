@@ -218,7 +218,7 @@ const analysis_runs *analysis_plot_group(const analysis_plot *p, guint g)
 analysis_sample analysis_plot_resolved_metric(analysis_plot *p, const analysis_runs *runs,
                                               const char *metric)
 {
-    const analysis_sample value = analysis_metric(p->results, runs, metric);
+    const analysis_sample value = analysis_shown_metric(p->results, runs, metric);
     if (value.n == 0 || !analysis_is_outage_duration(metric) || strstr(metric, "_gap") ||
         value.mean >= analysis_shortest_resolved_outage_s(p->results, runs->ids))
         return value;
@@ -284,7 +284,8 @@ static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id)
     const analysis_sample all = analysis_metric(p->results, analysis_plot_group(p, g),
                                                 "loss_ratio");
     const char *label = plain;
-    if (lost >= ANALYSIS_LEAST_LOSS || all.mean >= ANALYSIS_LEAST_LOSS) {
+    if (lost >= ANALYSIS_LEAST_LOSS || all.mean >= ANALYSIS_LEAST_LOSS ||
+        (p->subject->is_lossy && all.mean > 0)) {
         label = analysis_print("%s, %s lost", label, analysis_plot_percent(lost));
         if (all.n > 1)
             label = analysis_print("%s (mean of %zu runs: %s)", label, all.n,
