@@ -293,7 +293,7 @@ static double next_change_s(const GPtrArray *agents, double t_s, double end_s)
 {
     ANALYSIS_EACH(const analysis_agent_samples, a, agents)
         ANALYSIS_EACH_IN(const analysis_absence, away, a->absences) {
-            const double change_s = away->from_s > t_s ? away->from_s : away->to_s;
+            const double change_s = away->stopped_s > t_s ? away->stopped_s : away->to_s;
             end_s = change_s > t_s ? fmin(end_s, change_s) : end_s;
         }
     return end_s;

@@ -7,7 +7,6 @@
 #include "analysis/base/agent_limit.h"
 #include "analysis/base/format.h"
 #include "analysis/base/metrics.h"
-#include "analysis/figures/drain.h"
 #include "analysis/figures/failure_marks.h"
 #include "analysis/figures/figure_time.h"
 #include "analysis/figures/overflow_marks.h"
@@ -103,8 +102,9 @@ static int mark_absences(analysis_plot *p, const series *s, const agents *a,
     double taken = -INFINITY;
     const char *said = "";
     ANALYSIS_EACH_IN(const analysis_absence, whole, agent->absences) {
-        analysis_absence away = {fmax(analysis_drained_s(agent, whole), s->from_s),
-                                 fmin(whole->to_s, s->to_s), whole->failed, whole->drains};
+        analysis_absence away = *whole;
+        away.from_s = fmax(whole->stopped_s, s->from_s);
+        away.to_s = fmin(whole->to_s, s->to_s);
         if (away.to_s <= away.from_s || n == MOST_ABSENCES)
             continue;
         if (strcmp(absence_words(agent, &away), said) != 0)
