@@ -212,6 +212,8 @@ static double more_loss(const table *t, guint column)
 static bool has_merit(const table *t, guint column, const analysis_metric_row *m)
 {
     bool cost = m->role == ANALYSIS_COST;
+    if (cost && analysis_is_oracle(t->columns[column]->policy))
+        return false;
     for (guint i = 0; i < t->n; i++)
         if (analysis_runs_omit_more(t->results, t->columns[column], t->columns[i], m))
             return false;
@@ -227,7 +229,7 @@ static double best_value_of(const table *t, const analysis_metric_row *m)
         (m->node_counts && analysis_unequal_agents(t->results, t->ids)))
         return NAN;
     for (guint i = 0; i < t->n; i++) {
-        const analysis_sample value = analysis_shown_metric(t->results, t->columns[i], m->name);
+        const analysis_sample value = analysis_metric(t->results, t->columns[i], m->name);
         if (value.n == 0 || !has_merit(t, i, m))
             continue;
         double score = m->best != 0 ? -fabs(value.mean - m->best) : value.mean * m->better;
@@ -266,9 +268,8 @@ static bool put_metric_row(table *t, const analysis_metric_row *m, bool always)
     g_autofree analysis_sample *values = g_new(analysis_sample, t->n);
     bool any = false;
     for (guint i = 0; i < t->n; i++) {
-        values[i] = analysis_shown_metric(t->results, t->columns[i], m->name);
-        const analysis_sample counted = analysis_metric(t->results, t->columns[i], m->name);
-        any = any || (counted.n > 0 && counted.mean != 0);
+        values[i] = analysis_metric(t->results, t->columns[i], m->name);
+        any = any || (values[i].n > 0 && values[i].mean != 0);
     }
     const char *label = m->of_class ? analysis_print("    %s", m->of_class)
                                     : analysis_print("  %s", row_label_of(t, m));
@@ -607,7 +608,7 @@ static void add_metric_column(const table *t, const row *of, analysis_grid *grid
     g_autofree const char **cells = g_new(const char *, t->n);
     bool is_shown = of->always && (m->scales || !t->is_sample);
     for (guint i = 0; i < t->n; i++) {
-        const analysis_sample value = analysis_shown_metric(t->results, t->columns[i], m->name);
+        const analysis_sample value = analysis_metric(t->results, t->columns[i], m->name);
         is_shown = is_shown || (value.n > 0 && value.mean != 0);
         cells[i] = marked_cell_text(t, t->columns[i], m, &value);
     }

@@ -146,6 +146,17 @@ static void put_signalling_remark(analysis_results *r, const char *ids, GString 
             100 * share));
 }
 
+/* Other displays omit the oracle's signalling, but scripts may read these rows. */
+static void put_oracle_remark(const GPtrArray *groups, GString *out)
+{
+    bool has_oracle = false;
+    ANALYSIS_EACH(const analysis_runs, runs, groups)
+        has_oracle = has_oracle || (runs->policy && analysis_is_oracle(runs->policy));
+    if (has_oracle)
+        analysis_format_wrap(out, "The oracle reassigns nodes without messages, so do not compare "
+                                  "its signalling with that of other policies.");
+}
+
 /* Names the breakdowns that the short form omits, as a continuation of its last sentence. */
 static const char *breakdown_words(analysis_results *r, const char *ids)
 {
@@ -168,6 +179,7 @@ void analysis_summary_remarks(analysis_results *r, const GPtrArray *groups, cons
     if (!style->brief) {
         put_sentence_if_any(analysis_estimate_note(r, ids), out);
         put_sentence_if_any(analysis_drain_note(r, ids), out);
+        put_oracle_remark(groups, out);
     }
     put_idle_remarks(r, groups, out);
     if (has_all_rows) {
