@@ -58,10 +58,11 @@ static char *backhaul_warning(const model_settings *s, const model_reach *reach,
     g_autofree char *advice = advice_to_keep_near(reach);
     GString *text = g_string_new(NULL);
     g_string_printf(text, "the backhaul of site %s is slower than its agents. The policy cannot "
-                    "see the link, and may overload it with nodes of other sites. Raise `rate` of "
-                    "[site %s]", name, name);
+                    "see the link, and may overload it by serving nodes away from their own site. "
+                    "Raise `rate` of [site %s]", name, name);
     if (advice)
-        g_string_append_printf(text, "; or %s, which helps unless a site is overloaded", advice);
+        g_string_append_printf(text, "; or %s, which helps unless a site is overloaded or fails",
+                               advice);
     return g_string_free(text, FALSE);
 }
 

@@ -69,6 +69,7 @@ struct model_heartbeats {
     const model_places *places;
     sim_id id;
     sim_timer timer;
+    bool has_reported;
 };
 
 /* When heartbeats reveal a failure; SIM_NEVER if they do not. A crash is noticed even if the agent
@@ -148,6 +149,7 @@ static void heartbeats_handle(void *self, const sim_event *event)
     const model_settings *s = b->places->run->settings;
     int64_t now = event->time_ns;
     sim_timer_fired(b->places->net->engine, &b->timer, event);
+    b->has_reported = true;
     for (size_t i = 0; i < s->n_failures; i++) {
         const model_ha_host *h = &b->places->agents[s->failures[i].agent];
         if (detected_ns(s, &s->failures[i]) != now)
@@ -183,4 +185,9 @@ void model_heartbeats_start(model_heartbeats *b)
 {
     if (b)
         arm_next_detection(b, 0);
+}
+
+bool model_heartbeats_have_reported(const model_heartbeats *b)
+{
+    return b && b->has_reported;
 }
