@@ -342,3 +342,11 @@ void analysis_plot_tell_pooled(analysis_plot *p, const char *what)
         analysis_plot_note(p, "The %s of %s%u replications are pooled, whereas tables show means "
                               "of runs", what, least < most ? "up to " : "", most);
 }
+
+bool analysis_plot_lacks_costs(const analysis_plot *p, const char *metric)
+{
+    ANALYSIS_EACH(const analysis_runs, runs, p->subject->groups)
+        if (analysis_applies(analysis_metric_row_find(metric), runs->policy))
+            return false;
+    return p->subject->groups->len > 0;
+}

@@ -53,13 +53,17 @@ struct analysis_unserved {
 
 /* SQL: table `harm`, the periods in which a failure is known to leave a node without service. These
  * are its outages, which outlast a failure because a restarted agent has no bindings, and, if the
- * argument is true, its times at a failed agent. An unfinished outage ends when its node leaves. */
+ * argument is true, its times at a failed agent. An unfinished outage ends when its node leaves.
+ * Rejections from since_ns on belong to the period: in a drain they precede the first loss. */
 #define HARM \
-    ", harm(mn_id, from_ns, to_ns) AS MATERIALIZED (SELECT mn_id, max(from_ns, began_ns)," \
-    "  min(to_ns, coalesce(ended_ns, 9e18)) FROM failure f JOIN stay s ON agent = f.node_id" \
+    ", harm(mn_id, since_ns, from_ns, to_ns) AS MATERIALIZED (SELECT mn_id," \
+    "  max(from_ns, began_ns), max(from_ns, began_ns), min(to_ns, coalesce(ended_ns, 9e18))" \
+    "  FROM failure f JOIN stay s ON agent = f.node_id" \
     "  WHERE f.run_id = ?1 AND f.kind <> 'leave' AND s.kind NOT IN ('refused', 'mn-left') AND %d" \
-    " UNION ALL SELECT mn_id, began_ns, iif(censored, coalesce(left_ns, 9e18), ended_ns)" \
-    "  FROM outage LEFT JOIN (SELECT mn_id, max(from_ns) AS left_ns FROM stay" \
+    " UNION ALL SELECT mn_id, iif(f.kind = 'leave', f.began_ns, o.began_ns), o.began_ns," \
+    "  iif(censored, coalesce(left_ns, 9e18), o.ended_ns)" \
+    "  FROM outage o JOIN failure f USING (run_id, failure)" \
+    "  LEFT JOIN (SELECT mn_id, max(from_ns) AS left_ns FROM stay" \
     "  WHERE kind = 'mn-left' GROUP BY 1) USING (mn_id) WHERE run_id = ?1)"
 
 /* SQL: table `rejection`, with the time at which the node next got another agent or left. */
@@ -74,8 +78,9 @@ struct analysis_unserved {
 #define PERIODS \
     STAYS HARM REJECTIONS ", asked(all_harm, rejections) AS (VALUES (%d, %d))" \
     " SELECT mn_id, from_ns / 1e9, to_ns / 1e9, 1 FROM asked JOIN harm WHERE all_harm" \
-    " UNION ALL SELECT mn_id, min(t_ns) / 1e9, min(to_ns, until_ns) / 1e9, 0 FROM asked JOIN harm" \
-    "  JOIN rejection USING (mn_id) WHERE rejections AND NOT all_harm AND t_ns >= from_ns" \
+    " UNION ALL SELECT mn_id, min(max(t_ns, from_ns)) / 1e9, min(to_ns, until_ns) / 1e9, 0" \
+    "  FROM asked JOIN harm JOIN rejection USING (mn_id)" \
+    "  WHERE rejections AND NOT all_harm AND t_ns >= since_ns" \
     "  AND t_ns < to_ns GROUP BY mn_id, to_ns, until_ns" \
     " UNION ALL SELECT mn_id, from_ns / 1e9, to_ns / 1e9, 0 FROM asked JOIN stay" \
     "  WHERE rejections AND kind = 'refused' ORDER BY 1, 2"

@@ -56,8 +56,10 @@ function compared(run, i) {
     const [own, here, what, unit] = d.by_queue[i]
         ? [d.own_load[i], d.target_load[i], run.rates ? 'load' : 'queue', ' %']
         : [d.own_count[i], d.target_count[i], 'nodes', ''];
+    /* A run records a queue or load above 100 % as 100 %. */
+    const words = value => `${d.by_queue[i] && value >= 100 ? 'at least ' : ''}${value}${unit}`;
     return here === null || d.age[i] === null || (d.branch[i] === 'first-bu' && own <= here) ? ''
-        : ` (its ${what} ${own}${unit}, there ${here}${unit} as reported ${(d.age[i] / 1000).toFixed(1)} s earlier)`;
+        : ` (its ${what} ${words(own)}, there ${words(here)} as reported ${(d.age[i] / 1000).toFixed(1)} s earlier)`;
 }
 
 /* What follows "ha0 told it to use ha1". An agent that drains or is full sends nodes away whatever its policy prefers.
