@@ -115,3 +115,17 @@ const char *analysis_transient_note(analysis_results *results, const char *ids)
                           "exclude this transient, lengthen scenario.warm-up and scenario.duration "
                           "until the results no longer change", who->str);
 }
+
+/* The keys are those of model_settings_start_ns. */
+const char *analysis_moving_start_note(analysis_results *results, const char *ids)
+{
+    return analysis_any(results,
+        "SELECT 1 FROM run_param s JOIN run_param p USING (run_id) WHERE run_id IN (%s)"
+        " AND s.key = 'mobile-nodes.start' AND s.value = 'default'"
+        " AND p.key IN ('home-agents.ra-min-interval', 'home-agents.boot-window')"
+        " GROUP BY p.key HAVING count(DISTINCT p.value) > 1", ids)
+        ? "by default, nodes start later with a longer ra-min-interval or boot-window, so these "
+          "runs measure different parts of the initial transient. To compare them, set "
+          "mobile-nodes.start, and lengthen scenario.warm-up until the results no longer change"
+        : NULL;
+}

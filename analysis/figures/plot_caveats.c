@@ -29,9 +29,11 @@ void analysis_plot_tell_fewer(analysis_plot *p, size_t values, size_t most, cons
 
 void analysis_plot_tell_transient(analysis_plot *p)
 {
-    const char *note = analysis_transient_note(p->results, p->ids);
-    if (note)
-        analysis_plot_warn(p, "%c%s", g_ascii_toupper(*note), note + 1);
+    const char *const notes[] = {analysis_transient_note(p->results, p->ids),
+                                 analysis_moving_start_note(p->results, p->ids)};
+    for (size_t i = 0; i < G_N_ELEMENTS(notes); i++)
+        if (notes[i])
+            analysis_plot_warn(p, "%c%s", g_ascii_toupper(*notes[i]), notes[i] + 1);
 }
 
 void analysis_plot_tell_load_method(analysis_plot *p)
