@@ -17,13 +17,13 @@ install_inside() {
 cat > "$work/use.sh" <<'SH'
 set -eu
 cd "$(mktemp -d)"
-mip6sim --version | head -n 1
+mip6sim --version | sed -n 1p
 mip6sim run /usr/share/mip6sim/scenarios/hotspot.ini --policy static-dhaad --policy hybrid:tuned --out demo.db
 zcat -f /usr/share/doc/libmip6-dev/writing-policies.md* |
     awk '$0 == "```c" {on = 1; next} /^```/ && on {exit} on' > heaviest.c
 gcc -std=c11 -O2 -Wall -Wextra -Werror -shared -fPIC $(pkg-config --cflags mip6) -o heaviest.so heaviest.c
 mip6sim compare /usr/share/mip6sim/scenarios/quickstart.ini -p static-dhaad,./heaviest.so:tuned -r 2 --out own.db
-man mip6sim 2>/dev/null | grep -q 'simulate Mobile IPv6 home agents' || [ ! -e /usr/bin/man ]
+man mip6sim 2>/dev/null | grep 'simulate Mobile IPv6 home agents' >/dev/null || [ ! -e /usr/bin/man ]
 SH
 
 # The daemons, on a small internet in network namespaces; systemd is there to read the units.

@@ -76,7 +76,7 @@ check_links() {
         if [ ! -e "$file" ]; then
             echo "$page:$line: there is no $target"
             bad=1
-        elif [[ $target == *'#'* ]] && ! anchors "$file" | grep -qxF -- "${target#*#}"; then
+        elif [[ $target == *'#'* ]] && ! anchors "$file" | grep -xF -- "${target#*#}" >/dev/null; then
             echo "$page:$line: $file has no heading #${target#*#}"
             bad=1
         fi

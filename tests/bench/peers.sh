@@ -123,7 +123,7 @@ for ((i = 1; i <= n_small; i++)); do
     [ $i -gt $n_hold ] || hold
 done
 memory
-printf 'ns-3 %s, %s, ' "$(pkg-config --modversion ns3-core)" "$(g++ --version | head -n 1)"
-"$mip6sim" bench hold --divide 1000 --repeats 1 | head -n 1
+printf 'ns-3 %s, %s, ' "$(pkg-config --modversion ns3-core)" "$(g++ --version | sed -n 1p)"
+"$mip6sim" bench hold --divide 1000 --repeats 1 | sed -n 1p
 echo
 "$folder/peers" "$results"

@@ -29,7 +29,8 @@ moved=0 lines=0
 while IFS='|' read -r page words options metric policy low high; do
     lines=$((lines + 1))
     # The manual breaks its lines anywhere.
-    tr -s ' \n' ' ' <"$page" | grep -qF -- "$words" || { echo "MOVED   $page does not say: $words"; moved=$((moved + 1)); }
+    tr -s ' \n' ' ' <"$page" | grep -F -- "$words" >/dev/null ||
+        { echo "MOVED   $page does not say: $words"; moved=$((moved + 1)); }
     value=$(mean "$options" "$metric" "$policy")
     if awk -v v="$value" -v low="$low" -v high="$high" 'BEGIN {exit !(v != "" && v >= low && v <= high)}'; then
         printf 'ok      %s: %s\n' "$page" "$words"

@@ -196,7 +196,11 @@ registered() {
         where name = 'registered_at_end' and node_id is null"
 }
 
+# COMMAND | matches GREP-ARGUMENT...: grep -q for a pipe. It reads all of its input; grep -q would stop at the first
+# match, and the command would then fail by SIGPIPE, depending on timing.
+matches() { grep "$@" >/dev/null; }
+
 # has FILE REGEX, lacks FILE REGEX: search the text of a file, regardless of where its lines break.
 unwrapped() { tr '\n' ' ' <"$1" | tr -s ' '; }
-has() { unwrapped "$1" | grep -E -- "$2" >/dev/null || { echo "no /$2/ in $1:"; head -c 4000 "$1"; return 1; }; }
+has() { unwrapped "$1" | matches -E -- "$2" || { echo "no /$2/ in $1:"; head -c 4000 "$1"; return 1; }; }
 lacks() { ! unwrapped "$1" | grep -oE -- "$2"; }

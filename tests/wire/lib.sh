@@ -75,7 +75,7 @@ judge() {
         case "${wanted[k]} $n" in
             'some 0') echo "no packet: ${asked[k]}"; bad=1 ;;
             'none 0' | some*) ;;
-            *) echo "$n packets: ${asked[k]}"; shark -Y "${asked[k]}" | head -n 5; bad=1 ;;
+            *) echo "$n packets: ${asked[k]}"; shark -Y "${asked[k]}" | sed -n 1,5p; bad=1 ;;
         esac
         k=$((k + 1))
     done
