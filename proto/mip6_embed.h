@@ -143,6 +143,7 @@ typedef struct mip6_decision {
 typedef struct mip6_trace {
     mip6_trace_kind kind;
     uint8_t code;
+    bool is_deregistration;     /* MIP6_TRACE_MN_TIMEOUT: the Binding Update had lifetime 0 */
     int64_t now_ns;
     int64_t value;
     mip6_addr home;

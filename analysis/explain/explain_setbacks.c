@@ -88,9 +88,11 @@ void analysis_read_setbacks(analysis_results *r, int64_t run_id, analysis_node_s
         const analysis_setback next = {
             .from_s = timed_out ? previous_s : t_s, .to_s = t_s,
             .agent_id = sqlite3_column_int64(s, 2), .agent = analysis_column(s, 3)};
-        /* After a switch the node deregisters from its old agent. A timeout of that deregistration
-         * is not a failed attempt to register. */
-        const bool deregisters = timed_out && next.agent_id == old_agent;
+        /* A timeout of a deregistration is not a failed attempt to register. Earlier releases have
+         * no `detail`; there, only the one that follows a switch is recognised. */
+        const char *detail = analysis_column(s, 4);
+        const bool deregisters = timed_out && (detail ? strcmp(detail, "deregistration") == 0
+                                                      : next.agent_id == old_agent);
         old_agent = strcmp(kind, "move") == 0 ? sqlite3_column_int64(s, 5) : -1;
         const bool is_order = strcmp(kind, "order") == 0;
         const bool goes_on = attempt.agent && attempt.agent_id == next.agent_id;

@@ -332,7 +332,7 @@ void mip6_mn_on_old_ba(mip6_mn *mn, const mip6_ba *ba, int64_t now_ns)
 
 void mip6_mn_old_failed(mip6_mn *mn, int64_t now_ns)
 {
-    mip6_mn_trace(mn, MIP6_TRACE_MN_TIMEOUT, &mn->work->old.peer, 0, 0, now_ns);
+    mip6_mn_trace_timeout(mn, &mn->work->old, now_ns);
     if (mn->work->old.lifetime_units != 0)
         return;
     if (!mip6_mn_is_away(mn)) {     /* nothing waits: keep asking. RFC 6275 section 11.8 */
