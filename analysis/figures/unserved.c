@@ -26,15 +26,15 @@ typedef struct unserved_run {
     unserved_lane nodes, loss;  /* a number of nodes; the packets lost in a second */
     double mean_packets;        /* delivered or lost in a recorded second */
     bool failed, rejected;      /* which reasons occur in `nodes` */
+    bool has_downloads, knows_victims;
     double loss_from_s;         /* the loss is recorded from here on; NAN: not at all */
 } unserved_run;
 
-/* The lanes of all runs have the same axes and the same content, so that they are comparable. */
+/* The lanes of all runs have the same axes, so that they are comparable. */
 struct analysis_unserved {
     double from_s, to_s;
     double most_nodes, loss_top;
     bool has_loss;              /* some run has lost a packet in the time that is drawn */
-    bool counts_failed;         /* see needs_failed_count */
     unserved_run runs[];        /* by group */
 };
 
@@ -125,14 +125,9 @@ static bool knows_victims(analysis_results *r, int64_t run_id)
            !analysis_lacks_session_ends(r, run_id);
 }
 
-/* Stalled downloads send few packets, so their loss understates a failure. All nodes of a failed
- * agent are then counted. */
-static bool needs_failed_count(analysis_results *r, int64_t run_id)
-{
-    return has_downloads(r, run_id) && knows_victims(r, run_id);
-}
-
-/* The changes of the number of nodes, by time. Overlapping periods of a node count once. */
+/* The changes of the number of nodes, by time. Overlapping periods of a node count once. Stalled
+ * downloads send few packets, so their loss understates a failure; a run with downloads therefore
+ * counts all nodes that a failure is known to harm. */
 static GArray *read_count_changes(analysis_results *r, int64_t run_id, const analysis_unserved *u,
                                   unserved_run *run)
 {
@@ -140,7 +135,7 @@ static GArray *read_count_changes(analysis_results *r, int64_t run_id, const ana
     int64_t node = -1;
     double counted_s = 0;
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, PERIODS, has_abandoned(r, run_id),
-                                               knows_victims(r, run_id), u->counts_failed,
+                                               run->knows_victims, run->has_downloads,
                                                !analysis_lacks_session_ends(r, run_id));
     while (analysis_row(r, s)) {
         const double began_s = sqlite3_column_double(s, 1), ended_s = sqlite3_column_double(s, 2);
@@ -220,13 +215,11 @@ analysis_unserved *analysis_unserved_read(analysis_plot *p, double from_s, doubl
     analysis_unserved *u = g_malloc0(sizeof *u + p->shown * sizeof(unserved_run));
     u->from_s = from_s;
     u->to_s = to_s;
-    u->counts_failed = true;
-    for (guint g = 0; g < p->shown; g++)
-        u->counts_failed = u->counts_failed &&
-                           needs_failed_count(p->results, analysis_plot_run(p, g));
     for (guint g = 0; g < p->shown && to_s > from_s; g++) {
         const int64_t run_id = analysis_plot_run(p, g);
         unserved_run *run = &u->runs[g];
+        run->has_downloads = has_downloads(p->results, run_id);
+        run->knows_victims = knows_victims(p->results, run_id);
         g_autoptr(GArray) changes = read_count_changes(p->results, run_id, u, run);
         count_unserved(u, changes, &run->nodes);
         read_loss_lane(p->results, run_id, u, run);
@@ -293,6 +286,9 @@ static const char *unserved_words(analysis_plot *p, const unserved_run *run)
 {
     if (!run->failed)
         return "rejected and without an agent";
+    if (!run->knows_victims)
+        return run->rejected ? "in a measured outage (idle ones have none) or rejected"
+                             : "in a measured outage (idle ones have none)";
     if (strcmp(analysis_plot_failure_word(p), "drain") == 0)
         return run->rejected ? "in an outage or rejected" : "in an outage";
     return run->rejected ? "at a failed agent, in an outage or rejected"
@@ -331,14 +327,12 @@ static void cover_unrecorded(analysis_plot *p, const analysis_unserved *u, doubl
 
 static void put_loss_lane(analysis_plot *p, const analysis_unserved *u, guint g)
 {
-    const bool understates = !u->counts_failed &&
-                             has_downloads(p->results, analysis_plot_run(p, g));
     const char *heading = analysis_print(
         "packets lost per second%s: up to %s (mean traffic: %s packets/s%s)",
         u->runs[g].loss_from_s > u->from_s ? ", where recorded" : "",
         analysis_format_count(u->runs[g].loss.most),
         analysis_format_count(ceil(u->runs[g].mean_packets)),
-        understates ? "; stalled downloads send few" : "");
+        u->runs[g].has_downloads ? "; stalled downloads send few" : "");
     begin_unserved_lane(p, u, heading, ceil(u->loss_top), g + 1 == p->shown);
     cover_unrecorded(p, u, u->runs[g].loss_from_s);
     fill_unserved_lane(p, u, &u->runs[g].loss,
