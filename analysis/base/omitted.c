@@ -305,17 +305,6 @@ const char *analysis_omits_more(const analysis_metric_row *row, const analysis_m
     return NULL;
 }
 
-const char *analysis_runs_omit_more(analysis_results *results, const analysis_runs *better,
-                                    const analysis_runs *worse, const analysis_metric_row *row)
-{
-    const stored_runs a = {results, better}, b = {results, worse};
-    if (analysis_censoring_is_harmless(results, better->ids, row,
-                                       &(analysis_means){stored_mean, &a}))
-        return NULL;
-    return analysis_omits_more(row, &(analysis_means){stored_mean, &a},
-                               &(analysis_means){stored_mean, &b});
-}
-
 char *analysis_eventless_sql(const char *run_ids)
 {
     /* A class of nodes has no count of outages, so its mean has to tell whether there were any. */

@@ -58,9 +58,6 @@ bool analysis_censoring_is_harmless(analysis_results *results, const char *run_i
  * "leaves more downloads unfinished (6.8 % against 1.9 %)", or NULL. Do not free it. */
 const char *analysis_omits_more(const analysis_metric_row *row, const analysis_means *better,
                                 const analysis_means *worse);
-/* The same for runs of a results file. */
-const char *analysis_runs_omit_more(analysis_results *results, const analysis_runs *better,
-                                    const analysis_runs *worse, const analysis_metric_row *row);
 
 /* A run without any outage records 0 as the duration of outages. Averaged with runs that had
  * outages, that 0 would shorten the mean. Returns an SQL condition on `metric m` that selects these

@@ -108,8 +108,6 @@ typedef struct table {
     int width;              /* of a column */
     char *ids;              /* ids of its runs: "1, 2, 5" */
     bool is_sample;         /* some run simulated only a sample of the sessions */
-    /* the table with all columns, of which this one may be a part */
-    const struct table *whole;
     GString *out;
 } table;
 
@@ -193,66 +191,15 @@ static const char *row_label_of(const table *t, const analysis_metric_row *m)
     return analysis_print("%s%s", analysis_metric_label(m), has_count(t, m) ? " [count]" : "");
 }
 
-/* ---- the best of a row -------------------------------------------------------------------- */
+/* ---- rows --------------------------------------------------------------------------------- */
 
-/* Returns this column's loss ratio minus the smallest of all columns. */
-static double more_loss(const table *t, guint column)
-{
-    double least = 1, own = 0;
-    for (guint i = 0; i < t->n; i++) {
-        analysis_sample v = analysis_metric(t->results, t->columns[i], "loss_ratio");
-        least = MIN(least, v.mean);
-        own = i == column ? v.mean : own;
-    }
-    return own - least;
-}
-
-/* May a good value of this column be highlighted? It may not if it is due to lost packets or to
- * omitted cases. This is the rule of analysis_flattered, without a significance test. */
-static bool has_merit(const table *t, guint column, const analysis_metric_row *m)
-{
-    bool cost = m->role == ANALYSIS_COST;
-    if (cost && analysis_is_oracle(t->columns[column]->policy))
-        return false;
-    for (guint i = 0; i < t->n; i++)
-        if (analysis_runs_omit_more(t->results, t->columns[column], t->columns[i], m))
-            return false;
-    return !(m->by_loss || cost) || more_loss(t, column) < ANALYSIS_FAR_MORE;
-}
-
-/* The best value of a row, to be printed in colour; or NAN. */
-static double best_value_of(const table *t, const analysis_metric_row *m)
-{
-    bool is_bound = false;
-    double best = NAN, highest = -INFINITY, lowest = INFINITY;
-    if (!t->style->colour || (m->better == 0 && m->best == 0) ||
-        (m->node_counts && analysis_unequal_agents(t->results, t->ids)))
-        return NAN;
-    for (guint i = 0; i < t->n; i++) {
-        const analysis_sample value = analysis_metric(t->results, t->columns[i], m->name);
-        if (value.n == 0 || !has_merit(t, i, m))
-            continue;
-        double score = m->best != 0 ? -fabs(value.mean - m->best) : value.mean * m->better;
-        if (score > highest) {
-            best = value.mean;
-            is_bound = analysis_runs_understate(t->results, t->columns[i], m);
-        }
-        highest = MAX(highest, score);
-        lowest = MIN(lowest, score);
-    }
-    return is_bound || highest - lowest <= analysis_metric_trifle(m, best) ? NAN : best;
-}
-
-static void put_summary_row(table *t, const char *label, const analysis_metric_row *as, double best,
+/* No value is highlighted as the best: that takes the tests and the caveats of `compare`. */
+static void put_summary_row(table *t, const char *label, const analysis_metric_row *as,
                             const analysis_sample *values)
 {
     put_summary_label(t, label);
-    for (guint i = 0; i < t->n; i++) {
-        const char *text = marked_cell_text(t, t->columns[i], as, &values[i]);
-        bool is_best = values[i].n > 0 && values[i].mean == best;
-        put_right(t->out, text, t->width, is_best ? summary_paint(t, "\033[1;32m") : "",
-                  is_best ? summary_paint(t, "\033[0m") : "");
-    }
+    for (guint i = 0; i < t->n; i++)
+        put_right(t->out, marked_cell_text(t, t->columns[i], as, &values[i]), t->width, "", "");
     g_string_append_c(t->out, '\n');
 }
 
@@ -274,7 +221,7 @@ static bool put_metric_row(table *t, const analysis_metric_row *m, bool always)
     const char *label = m->of_class ? analysis_print("    %s", m->of_class)
                                     : analysis_print("  %s", row_label_of(t, m));
     if (any || (always && (m->scales || !t->is_sample)))
-        put_summary_row(t, label, m, best_value_of(t->whole, m), values);
+        put_summary_row(t, label, m, values);
     return any;
 }
 
@@ -382,7 +329,7 @@ static void put_summary_kinds(table *t, const char *heading, const char *from, c
         for (guint i = 0; i < t->n; i++)
             values[i] = analysis_sum(t->results, t->columns[i], from, column, kind, unit);
         g_autofree char *label = g_strdup_printf("  %s", kind);
-        put_summary_row(t, label, &count, NAN, values);
+        put_summary_row(t, label, &count, values);
     }
     if (kinds->len > most)
         g_string_append_printf(t->out, "  ... and %u more\n", kinds->len - most);
@@ -393,7 +340,7 @@ static void put_counted_losses(table *t, analysis_sample *values)
     for (guint i = 0; i < t->n; i++)
         values[i] = analysis_metric(t->results, t->columns[i], "lost_packets");
     if (values[0].n > 0)
-        put_summary_row(t, "  counted after the warm-up", &count, NAN, values);
+        put_summary_row(t, "  counted after the warm-up", &count, values);
 }
 
 /* The table of losses is printed even if nothing was lost. It includes the warm-up, so its total is
@@ -408,7 +355,7 @@ static void put_summary_losses(table *t)
             values[i] = analysis_loss_value(t->results, t->columns[i], line);
         const char *expected = analysis_cause_row(line->cause);
         g_autofree char *label = g_strdup_printf("  %s", expected ? expected : line->words);
-        put_summary_row(t, label, &count, NAN, values);
+        put_summary_row(t, label, &count, values);
         if (expected)
             g_string_append_printf(t->out, "    (%s)\n", line->words);
         if (line->kind == ANALYSIS_LOSS_ALL)
@@ -595,8 +542,7 @@ static void put_in_parts(const table *whole, void (*put)(table *t))
         g_autofree char *ids = join_ids(whole->columns + i, n);
         table t = {.results = whole->results, .style = whole->style, .columns = whole->columns + i,
                    .n = n, .width = MIN(MAX_COLUMN, (WIDTH - LABEL) / (int)n), .ids = ids,
-                   .is_sample = analysis_scale_of(whole->results, ids) > 1, .whole = whole,
-                   .out = whole->out};
+                   .is_sample = analysis_scale_of(whole->results, ids) > 1, .out = whole->out};
         g_string_append(t.out, i ? "\n" : "");
         put(&t);
     }

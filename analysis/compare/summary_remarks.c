@@ -174,8 +174,10 @@ void analysis_summary_remarks(analysis_results *r, const GPtrArray *groups, cons
 {
     /* A sample has no rows for the balance of nodes, the nodes hit by failures, or returns. */
     const bool has_all_rows = !style->brief && analysis_scale_of(r, ids) <= 1;
-    if (has_all_rows)
+    if (has_all_rows) {
         put_sentence_if_any(analysis_weighted_nodes_note(r, ids, "jain_mn"), out);
+        put_sentence_if_any(analysis_rejections_note(r, groups), out);
+    }
     if (!style->brief) {
         put_sentence_if_any(analysis_estimate_note(r, ids), out);
         put_sentence_if_any(analysis_drain_note(r, ids), out);

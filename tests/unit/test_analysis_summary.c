@@ -81,15 +81,16 @@ static void has(const char *text, const char *regex)
 static void set_metric(int run, const char *name, double value)
 {
     sqlite3 *db;
-    g_autofree char *sql = g_strdup_printf("UPDATE metric SET value = %g WHERE run_id = %d AND name"
-                                           " = '%s'", value, run, name);
+    g_autofree char *sql = g_strdup_printf(
+        "DELETE FROM metric WHERE run_id = %d AND name = '%s'; INSERT INTO metric"
+        " (run_id, name, value, unit) VALUES (%d, '%s', %g, '1')", run, name, run, name, value);
     cr_assert_eq(sqlite3_open("x.db", &db), SQLITE_OK);
     cr_assert_eq(sqlite3_exec(db, sql, NULL, NULL, NULL), SQLITE_OK);
     sqlite3_close(db);
 }
 
 /* The shortest delay is no merit of a policy that loses nearly all packets. */
-Test(analysis_summary, the_best_of_a_row_has_not_lost_the_packets)
+Test(analysis_summary, no_value_is_highlighted_as_the_best)
 {
     static const char *const policies[] = {"a", "b", "c"};
     static const double loss[] = {0.01, 0.02, 0.98}, delay[] = {0.1, 0.2, 0.01};
@@ -101,8 +102,23 @@ Test(analysis_summary, the_best_of_a_row_has_not_lost_the_packets)
     }
     analysis_style style = {.colour = true, .unicode = true};
     g_autofree char *text = analysis_summary("x.db", ids, 3, &style, NULL);
-    has(text, "delay p99 +\\x1b\\[1;32m100 ms\\x1b\\[0m +200 ms +10 ms$");
-    has(text, "  loss +\\x1b\\[1;32m1.00 %\\x1b\\[0m +2.00 % +98.0 %$");
+    has(text, "delay p99 +100 ms +200 ms +10 ms$");
+    has(text, "  loss +1.00 % +2.00 % +98.0 %$");
+}
+
+Test(analysis_summary, rejections_under_different_algorithms_have_a_caveat)
+{
+    static const char *const policies[] = {"fair:safe", "fair:tuned", "static-dhaad"};
+    static const int64_t ids[] = {1, 2, 3};
+    for (int i = 0; i < 3; i++) {
+        put_run(policies[i], 1, 0.8, SIM_RUN_COMPLETE);
+        set_metric(i + 1, "refused_nodes", 5);
+    }
+    const analysis_style style = {0};
+    g_autofree char *variants = analysis_summary("x.db", ids, 2, &style, NULL);
+    g_autofree char *all = analysis_summary("x.db", ids, 3, &style, NULL);
+    cr_assert_null(strstr(variants, "Do not compare"));
+    has(all, "^Do not compare `nodes refused at first`");
 }
 
 Test(analysis_summary, a_cause_with_under_half_of_the_losses_is_one_of_several)
