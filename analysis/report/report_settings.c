@@ -343,7 +343,8 @@ void analysis_report_other_settings(analysis_page *page)
             g_ptr_array_add(named, s);
     }
     if (named->len > 0) {
-        analysis_page_put(page, "The scenario set ");
+        /* The list may have defaults and values from --set, so it does not cite the scenario. */
+        analysis_page_put(page, "The runs used ");
         put_setting_list(page, named);
         analysis_page_put(page, ". ");
     }
