@@ -14,6 +14,40 @@ static analysis_standing listed_standing(const analysis_comparison *c, const ana
                                               : analysis_standing_of(c, m, policy);
 }
 
+/* Counts the points at which a metric tends to this standing, but is not significantly so. */
+static guint count_tendencies(const GPtrArray *points, const char *name, guint policy,
+                              analysis_standing standing)
+{
+    guint n = 0;
+    ANALYSIS_EACH(const analysis_point, point, points) {
+        const analysis_compared *m = analysis_compare_metric(point->c, name);
+        n += m && analysis_undecided(point->c, m, policy) &&
+             analysis_seems(point->c, m, policy) == standing;
+    }
+    return n;
+}
+
+/* Counts the points that have the same runs of a policy as the first point, including that one. A
+ * policy that lacks a swept key has the same runs at every value of the key. */
+static guint count_shared_points(const GPtrArray *points, guint policy)
+{
+    const GPtrArray *first = analysis_comparison_at(points, 0)->pairs;
+    guint n = 0;
+    ANALYSIS_EACH(const analysis_point, point, points)
+        n += first->len > 0 && point->c->pairs->len > 0 &&
+             ((const analysis_pairing *)point->c->pairs->pdata[0])->run_ids[policy] ==
+             ((const analysis_pairing *)first->pdata[0])->run_ids[policy];
+    return n;
+}
+
+/* " at 80 %", or "" if neither policy has a swept key, so that all points are one comparison. */
+static const char *place_words(const GPtrArray *points, guint policy, const char *place)
+{
+    const bool is_one = points->len > 1 && count_shared_points(points, 0) == points->len &&
+                        count_shared_points(points, policy) == points->len;
+    return is_one ? "" : analysis_print(" at %s", place);
+}
+
 /* "loss at 80 %, 110 %; delay p99 at 7 of 9 points": where a policy has this standing. */
 static char *points_with(const GPtrArray *points, guint policy, analysis_standing standing)
 {
@@ -31,13 +65,17 @@ static char *points_with(const GPtrArray *points, guint policy, analysis_standin
         }
         if (n == 0)
             continue;
-        g_string_append_printf(out, "%s%s at ", out->len ? "; " : "", any->words);
         if (n == points->len)
-            g_string_append_printf(out, "all %u points", n);
+            g_string_printf(at, "all %u points", n);
         else if (n > MOST_NAMED)
-            g_string_append_printf(out, "%u of %u points", n, points->len);
-        else
-            g_string_append(out, at->str);
+            g_string_printf(at, "%u of %u points", n, points->len);
+        g_string_append_printf(out, "%s%s%s", out->len ? "; " : "", any->words,
+                               place_words(points, policy, at->str));
+        /* Otherwise, readers conclude that the other points show no such difference. */
+        const guint others = count_tendencies(points, any->name, policy, standing);
+        if (others > 0)
+            g_string_append_printf(out, " (and, not significantly, at %u other point%s)", others,
+                                   others == 1 ? "" : "s");
     }
     return g_string_free(out, FALSE);
 }
@@ -95,7 +133,7 @@ static char *open_differences(const GPtrArray *points, guint policy, guint open_
         if (!point)
             continue;
         const analysis_compared *m = analysis_compare_metric(point->c, any->name);
-        const char *where = analysis_print(" at %s", analysis_point_name(point));
+        const char *where = place_words(points, policy, analysis_point_name(point));
         g_autofree char *change = analysis_compare_change(m, policy);
         g_autofree char *text = point->c->pairs->len > 1
             ? analysis_compare_undecided_text(point->c, m, policy, where, open_tests)
@@ -142,6 +180,10 @@ void analysis_points_verdict(const GPtrArray *points, guint policy, GString *out
     g_autofree char *worse = points_with(points, policy, ANALYSIS_WORSE);
     g_autofree char *biased = points_with(points, policy, ANALYSIS_FLATTERED);
     g_autofree char *open = open_differences(points, policy, open_tests);
+    if (count_shared_points(points, policy) > 1)
+        g_string_append_printf(out, "%s lacks a swept key, so its runs are the same at every value "
+                               "of that key.\n",
+                               analysis_comparison_at(points, 0)->policies[policy]);
     put_points_idle(points, policy, out);
     put_points_idle(points, 0, out);
     if (*better)

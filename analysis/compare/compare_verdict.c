@@ -174,7 +174,9 @@ char *analysis_compare_undecided_text(const analysis_comparison *c, const analys
         : analysis_print("needs about %zu%creplications", pairs, ANALYSIS_JOINT);
     const bool is_vetoed = m->p_holm[policy] < 1 - c->level && !analysis_differs(c, m, policy) &&
                            !analysis_trifling(m, policy);
-    const char *veto = is_vetoed ? "the confidence interval of the difference includes 0" : "";
+    const char *veto = !is_vetoed ? ""
+        : m->pairs[policy].interval.known ? "the confidence interval of the difference includes 0"
+        : "p is small, but an approximate confidence interval includes 0";
     if (!*veto && !*needed)
         return g_strdup_printf("%s%s from %s", m->words, where, change);
     return g_strdup_printf("%s%s from %s (%s%s%s)", m->words, where, change, veto,
@@ -292,12 +294,14 @@ static bool has_small_difference(const verdict *v)
     return false;
 }
 
-static bool has_uncounted(const verdict *v)
+/* Names the metrics whose differences do not count; "" if there are none. g_free. */
+static char *uncounted_metrics(const verdict *v)
 {
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
     ANALYSIS_EACH(const analysis_compared, m, v->c->metrics)
         if (stands(v, m, ANALYSIS_FLATTERED))
-            return true;
-    return false;
+            g_ptr_array_add(names, (gpointer)m->words);
+    return join_parts(names, " and ");
 }
 
 static bool has_paired_values(const verdict *v)
@@ -319,22 +323,25 @@ static void put_changes(const verdict *v)
     g_autoptr(GString) cost = costs(v);
     /* A cost alone must not read as the result while the benefits are undecided. */
     const bool is_open = first->len + second->len == 0 && lacks_power(v);
+    /* The table may mark a cost as significant, so the sentence must exclude it. */
     if (is_open)
         analysis_format_wrap(v->out, analysis_print(
             v->c->pairs->len < analysis_fewest_runs(v->c->level)
-                ? "Too few replications (%u) to decide whether %s is better or worse."
-                : "These %u replications do not show whether %s is better or worse.",
-            v->c->pairs->len, who));
+                ? "Too few replications (%u) to decide whether %s is better or worse%s."
+                : "These %u replications do not show whether %s is better or worse%s.",
+            v->c->pairs->len, who, cost->len > 0 ? ", apart from its cost" : ""));
     put_sentence(v, who, first);
     put_sentence(v, first->len ? "But it" : who, second);
     put_sentence(v, first->len + second->len ? "It" : who, cost);
     if (is_open || first->len + second->len > 0)
         return;
+    g_autofree char *uncounted = uncounted_metrics(v);
     /* A cost is stated whether or not it is significant, so "no other metric" would be false. */
     if (!has_paired_values(v))
         analysis_format_wrap(v->out, "Not compared: no replication has a value under both.");
-    else if (has_uncounted(v))
-        analysis_format_wrap(v->out, "No verdict: some differences are not comparable.");
+    else if (*uncounted)
+        analysis_format_wrap(v->out, analysis_print("No verdict: %s cannot be compared.",
+                                                    uncounted));
     else if (cost->len > 0)
         analysis_format_wrap(v->out, analysis_print("It shows no benefit that is significant%s.",
             has_small_difference(v) ? " and large enough to matter" : ""));
