@@ -93,7 +93,8 @@ const char *analysis_outage_totals_note(analysis_results *r, const char *ids, in
         g_string_append_printf(values, "; and likewise in %d more (see view outages)",
                                configurations - MOST_CONFIGURATIONS);
     return analysis_print("Outage statistics pool %s%s%s. Mean total outage time per affected "
-                          "node, direction and failure: %s", is_mixed ? "unlike failures" : "",
+                          "node, direction and failure: %s. Use these totals instead of the mean "
+                          "outage", is_mixed ? "unlike failures" : "",
                           is_mixed && is_repeated ? " and " : "",
                           is_repeated ? "repeated outages of the same nodes" : "", values->str);
 }
