@@ -216,9 +216,14 @@ static bool is_untimed(analysis_results *results, const char *run_ids,
            analysis_outages_are_untimed(results, &outages);
 }
 
+bool analysis_shows_bound(const analysis_accuracy *a)
+{
+    return a->lower_bound && !a->in_place_of_zero;
+}
+
 const char *analysis_bound_words(const analysis_accuracy *a)
 {
-    return !a->lower_bound ? "" : a->overshoot_s == 0 ? "at least " : "probably at least ";
+    return !analysis_shows_bound(a) ? "" : a->overshoot_s == 0 ? "at least " : "probably at least ";
 }
 
 analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *run_ids,
@@ -234,6 +239,11 @@ analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *ru
         a.overshoot_s = overshoot_of(results, run_ids, row);
     if (!a.lower_bound)
         a.unresolved_below_s = analysis_unresolved_below_s(results, run_ids, row, mean);
+    /* "At least 0 s" says nothing, and "less than 3 s" suggests that there were outages. */
+    if (mean == 0 && a.lower_bound && row->unit == ANALYSIS_SECONDS)
+        a.in_place_of_zero = "unknown";
+    else if (mean == 0 && a.unresolved_below_s > 0)
+        a.in_place_of_zero = "none observed";
     return a;
 }
 

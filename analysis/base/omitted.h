@@ -26,6 +26,8 @@ typedef struct analysis_accuracy {
      * 0 for other values, and NAN if the results do not have the single cases. */
     double overshoot_s;
     double unresolved_below_s;  /* fluid mode shows only that the outage is below this; or 0 */
+    /* Words to show instead of a duration of 0 that is a lower bound or unresolved; or NULL. */
+    const char *in_place_of_zero;
 } analysis_accuracy;
 
 /* run_ids is a list such as "1, 2, 5", and `means` gives the means of metrics over those runs. */
@@ -36,6 +38,8 @@ analysis_accuracy analysis_runs_accuracy(analysis_results *results, const analys
                                          const analysis_metric_row *row);
 /* Returns the words that precede the value in a sentence, such as "at least ", or "". */
 const char *analysis_bound_words(const analysis_accuracy *accuracy);
+/* Is the value shown as a number that needs the mark of a lower bound? */
+bool analysis_shows_bound(const analysis_accuracy *accuracy);
 /* Returns only its member `censored`. */
 bool analysis_runs_are_censored(analysis_results *results, const analysis_runs *runs,
                                 const analysis_metric_row *row);

@@ -171,6 +171,8 @@ static const char *marked_cell_text(const table *t, const analysis_runs *runs,
 {
     const char *some = as->name ? analysis_runs_mark(v->n, runs->run_ids->len) : "";
     const analysis_accuracy accuracy = analysis_runs_accuracy(t->results, runs, as);
+    if (accuracy.in_place_of_zero && (accuracy.lower_bound || t->style->brief))
+        return accuracy.in_place_of_zero;
     if (accuracy.unresolved_below_s > 0 && t->style->brief)
         return analysis_unresolved_text(accuracy.unresolved_below_s);
     const char *outages = outage_count_text(t, runs, as);
