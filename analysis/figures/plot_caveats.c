@@ -95,6 +95,14 @@ void analysis_plot_tell_metric(analysis_plot *p, const char *metric)
                               "signalling");
 }
 
+void analysis_plot_tell_stalls(analysis_plot *p, const char *metric)
+{
+    if (p->subject->loss_misranks &&
+        (g_str_has_prefix(metric, "loss_ratio") || g_str_has_prefix(metric, "lost_packets")))
+        analysis_plot_subtitle(p, "Stalled downloads lose few packets: some runs with less loss "
+                                  "have slower downloads");
+}
+
 void analysis_plot_tell_unscaled(analysis_plot *p, const char *what)
 {
     if (analysis_scale_of(p->results, p->ids) > 1)
