@@ -30,6 +30,8 @@ analysis_sample analysis_sample_of(const double *x, size_t n)
     for (size_t i = 0; i < n; i++) {
         s.mean += (x[i] - s.mean) / (double)(i + 1);
         s.negative = s.negative || x[i] < 0;
+        s.least = i > 0 ? fmin(s.least, x[i]) : x[i];
+        s.most = i > 0 ? fmax(s.most, x[i]) : x[i];
     }
     for (size_t i = 0; i < n; i++)
         squares += pow(x[i] - s.mean, 2);

@@ -16,6 +16,7 @@ typedef struct analysis_sample {
     size_t n;
     double mean, sd;            /* sd: standard deviation, over n - 1; 0 if n < 2 */
     double skewness;            /* adjusted Fisher-Pearson coefficient; 0 if it is undefined */
+    double least, most;         /* the range of the values; 0 without values */
     bool negative;              /* any value is below 0 */
 } analysis_sample;
 
