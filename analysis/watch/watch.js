@@ -70,6 +70,7 @@ class Page {
             : ['dot', 'var(--lost)', 'a packet of it is dropped in this second'],
             ['dot hollow', '', (run.home.cell.length ? 'it is at home and needs no agent, or ' : '') + 'it has no agent' +
                 (run.rejected.node.length ? ', or it was rejected' : '') +
+                (run.unacknowledged.node.length ? ', or it has had no acknowledgement yet' : '') +
                 (run.expiries.node.length ? ', or its registration has expired' : '')]);
         panel.element = element('section', {className: 'run'}, element('h2', {}, run.label), panel.now, agents, panel.agents,
             cells, panel.cells, panel.details);
@@ -223,18 +224,20 @@ class Page {
     drawPanel(panel, colours) {
         const {run} = panel, t = Math.min(this.t, run.end - 1);
         const view = {colours, chosen: this.chosen, glides: this.playing, expired: run.expiredAt(t),
-                      rejected: run.rejectedAt(t), losing: run.losing(t - (this.playing ? 200 * this.speed : 0), t)};
+                      rejected: run.rejectedAt(t), unacknowledged: run.unacknowledgedAt(t),
+                      losing: run.losing(t - (this.playing ? 200 * this.speed : 0), t)};
         panel.agentsDrawn = {run, ...drawAgents(this.data, run, panel.agents, t, view)};
         panel.cellsDrawn = {run, ...drawCells(this.data, run, panel.cells, t, view)};
         const {groups, without} = panel.agentsDrawn, home = run.countAtHome(t);
-        const {bound, atFailed, rejected, expired} = run.countByState(groups, t);
+        const {bound, atFailed, rejected, expired, unacknowledged, unknown} = run.countByState(groups, t);
         const out = run.countInOutage(t);
         const inOutage = `${out} in a measured outage` + (run.only_probes ? ' (of those with probe traffic)' : '');
         const lost = run.lostSoFar[countUpTo(run.losses.t, t) - 1] ?? 0;
-        const unknown = run.countUnknown(t), doubt = unknown ? ` (${unknown} to an unknown one)` : '';
+        const doubt = unknown ? ` (${unknown} of them to an unknown one)` : '';
         panel.now.textContent = [plural(bound, 'node') + ' bound to a working agent' + doubt,
             ...(atFailed ? [`${atFailed} to a failed agent`] : []),
             ...(rejected ? [`${rejected} rejected but still in a binding cache`] : []),
+            ...(unacknowledged ? [`${unacknowledged} not yet registered (no acknowledgement received)`] : []),
             ...(expired ? [`${expired} with an expired registration`] : []), `${without} without an agent`,
             ...(home ? [`${home} at home`] : []), ...(out ? [inOutage] : []),
             plural(countUpTo(run.moves, t), 'reassignment') + ' so far', plural(lost, 'packet') + ' lost' + (run.warm_up ? ' (warm-up included)' : '')].join(', ');

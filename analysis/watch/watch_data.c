@@ -40,6 +40,13 @@ static const struct {
                 " FROM unknown_service WHERE run_id = ?1 ORDER BY began_ns"},
     {"expiries", "SELECT node, began_ns / 1000000 AS began, ended_ns / 1000000 AS ended FROM "
                  ANALYSIS_EXPIRIES("mn_id IS NOT NULL") " ORDER BY began_ns"},
+    /* An agent creates a binding even if its acknowledgement never reaches the node. */
+    {"unacknowledged", "SELECT mn_id AS node, min(ns) FILTER (WHERE at_agent) / 1000000 AS began,"
+                       " ifnull(min(ns) FILTER (WHERE NOT at_agent), simulated_ns) / 1000000"
+                       " AS ended FROM (SELECT mn_id, began_ns AS ns, 1 AS at_agent"
+                       "  FROM node_service WHERE run_id = ?1 UNION ALL SELECT mn_id, t_ns, 0"
+                       "  FROM event WHERE run_id = ?1 AND kind = 'registered')"
+                       " JOIN run ON run_id = ?1 GROUP BY mn_id HAVING ended - began >= 1000"},
     {"paths", "SELECT mn_id AS node, node_id AS cell, began_ns / 1000000 AS began,"
               " ended_ns / 1000000 AS ended, CAST(round(from_x_m) AS INT) AS x0,"
               " CAST(round(from_y_m) AS INT) AS y0, CAST(round(to_x_m) AS INT) AS x1,"

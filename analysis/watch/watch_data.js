@@ -269,23 +269,28 @@ class Run {
         return this.nodesDuring(this.expiries, t);
     }
 
-    /* Divides the nodes that agents have by their state. An agent that hangs or is isolated keeps its nodes, but forwards
-     * nothing. */
-    countByState(groups, t) {
-        const expired = this.expiredAt(t), rejected = this.rejectedAt(t);
-        const counts = {bound: 0, atFailed: 0, rejected: 0, expired: 0};
-        groups.forEach((nodes, i) => {
-            const failed = this.absenceAt(this.agents[i], t) === 'failed';
-            for (const node of nodes)
-                counts[failed ? 'atFailed' : rejected.has(node) ? 'rejected' : expired.has(node) ? 'expired' : 'bound']++;
-        });
-        return counts;
+    /* Nodes that have a binding, but have waited a second or more for their first acknowledgement. They drop their packets. */
+    unacknowledgedAt(t) {
+        return this.nodesDuring(this.unacknowledged, t);
     }
 
-    /* Nodes whose packets can go to several agents. They are drawn at one of them. */
-    countUnknown(t) {
-        const u = this.unknown;
-        return u.began.filter((began, i) => began <= t && t < u.ended[i] && this.stays.at(this.nodeOf.get(u.node[i]), t) >= 0).length;
+    /* Divides the nodes that agents have by their state. An agent that hangs or is isolated keeps its nodes, but forwards
+     * nothing. `unknown` counts those of the bound nodes whose packets can go to several agents. */
+    countByState(groups, t) {
+        const expired = this.expiredAt(t), rejected = this.rejectedAt(t), unacknowledged = this.unacknowledgedAt(t);
+        const unknown = this.nodesDuring(this.unknown, t);
+        const counts = {bound: 0, atFailed: 0, rejected: 0, expired: 0, unacknowledged: 0, unknown: 0};
+        groups.forEach((nodes, i) => {
+            const failed = this.absenceAt(this.agents[i], t) === 'failed';
+            for (const node of nodes) {
+                const state = failed ? 'atFailed' : rejected.has(node) ? 'rejected' : expired.has(node) ? 'expired'
+                    : unacknowledged.has(node) ? 'unacknowledged' : 'bound';
+                counts[state]++;
+                if (state === 'bound' && unknown.has(node))
+                    counts.unknown++;
+            }
+        });
+        return counts;
     }
 
     /* Nodes that are in a measured outage in either direction, with or without a binding. */

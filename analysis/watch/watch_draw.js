@@ -242,7 +242,7 @@ function drawNode(run, node, agent, x, y, wide, high, c, view) {
         : chosen.class && run.nodes.class[node] !== chosen.class;
     c.globalAlpha = other ? .15 : 1;
     c.fillStyle = view.losing.has(node) ? colours.lost : none ? colours.dim : agentColour(colours, agent);
-    if (none || view.expired.has(node) || view.rejected.has(node)) {
+    if (none || view.expired.has(node) || view.rejected.has(node) || view.unacknowledged.has(node)) {
         c.strokeStyle = c.fillStyle;
         c.lineWidth = 1.2;
         c.strokeRect(x + .6, y + .6, wide - 1.2, high - 1.2);
