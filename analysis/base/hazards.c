@@ -4,7 +4,6 @@
 
 GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
 {
-    enum { MOST_NAMED_POINTS = 3 };
     /* A sweep may reuse a run that was made outside it, whose point then has no name. Points are
      * named but never counted, since the runs of a policy that lacks the swept key belong to all
      * points. */
@@ -26,5 +25,6 @@ GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
         "   iif(places.points = whole.points OR is_unnamed OR places.points > %d, '',"
         "    ' (at ' || places.names || ')')))"
         "  || ', ' || text"
-        " FROM policies p JOIN places USING (text), whole ORDER BY text", ids, MOST_NAMED_POINTS);
+        " FROM policies p JOIN places USING (text), whole ORDER BY text", ids,
+        ANALYSIS_MOST_NAMED_POINTS);
 }

@@ -24,6 +24,8 @@
     " OR text GLOB 'most lost packets*' OR text GLOB 'the queue of a master*'"              \
     " OR text GLOB 'the policy takes capacities*' OR text GLOB 'packet gaps are rounded*')"
 
+enum { ANALYSIS_MOST_NAMED_POINTS = 3 };    /* of a sweep, in a note on some of its runs */
+
 /* The hazards of these runs ("1, 2"). Each begins with the runs that have it: "under fair, " if all
  * runs of that policy do, or else "in 3 of 20 runs under fair, ". If these are only a few points
  * of a sweep, it names them too. */
