@@ -75,7 +75,7 @@ beside 'manual' tests/readme.sh build/mip6sim
 beside 'daemons on a small internet' mk live-check
 step 'sequence diagrams' mk trace
 step 'the wire, by the word of others' mk wire
-step 'scenarios' mk scenario
+step 'scenarios, without the slow ones' mk scenario SLOW=no
 joined 'daemons on a small internet'
 joined 'rules of the source'
 joined 'theory, the quick cases'

@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.." || exit 3
 # Each step names its own build, and each make uses all processors.
 unset MAKEFLAGS MAKELEVEL T QUICK BUILD
 DEV=${DEV:-}
-steps=(lint sanitizers determinism releases reference approximations regress broken fuzz metrics deb conda)
+steps=(scenarios sanitizers determinism releases reference approximations regress broken fuzz metrics deb conda lint)
 
 # ---- the steps: each is a function, which ends at its first failing command -----------------------
 
@@ -18,8 +18,10 @@ skip() { echo "$*"; exit $SKIPPED; }
 
 step_lint() {
     git rev-parse -q --verify HEAD >/dev/null || skip 'there is no git history here'
-    make --no-print-directory lint
+    as_checked lint
 }
+
+step_scenarios() { as_checked scenario SLOW=only; }
 
 step_sanitizers() {
     as_checked scenario-sanitized T=quick
@@ -83,9 +85,10 @@ main_job() {
 }
 
 # The packages are unpacked rather than installed, which leaves this system as it is; tests/packages.sh installs them.
+# To save time, only the code on a packet's path is fully optimised here.
 step_deb() {
     command -v dpkg-deb >/dev/null || skip 'this is not Debian'
-    env -u DEV make --no-print-directory deb
+    env -u DEV make --no-print-directory deb REST_OPT=-Og
     local package
     for package in mip6sim libmip6-dev mip6-daemons; do
         dpkg-deb --extract build/deb/"$package"_*.deb "$work/root"
@@ -99,7 +102,7 @@ step_conda() {
     local client
     client=$(make -s conda-client)
     make --no-print-directory conda-tools || skip 'rattler-build is missing, and no conda client could install it'
-    env -u DEV make --no-print-directory conda
+    env -u DEV make --no-print-directory conda REST_OPT=-Og
     [ -n "$client" ] || skip 'the packages pass their tests, but there is no conda client to install them'
     "$client" create --quiet --yes --prefix "$work/environment" --override-channels \
         --channel "file://$PWD/build/conda" --channel conda-forge mip6sim-base
@@ -115,22 +118,43 @@ done
 logs=build/extended
 mkdir -p $logs
 scratch=$(mktemp -d)
-trap 'rm -rf "$scratch"' EXIT
+
+# run_step NAME: keeps its output in its log, and its exit code and times in files of $scratch.
+run_step() {
+    local name=$1 work=$scratch/$1 TIMEFORMAT='%0R %0U %0S'
+    mkdir -p "$work"
+    { time (set -e; "step_$name") 2>&1 | tee "$logs/$name.log"; } 2>"$scratch/$name.time"
+    echo "${PIPESTATUS[0]}" >"$scratch/$name.code"
+}
+
+# The lint runs beside the other steps at the lowest priority, so that it uses the processor that they leave idle.
+lint_job=
+if [[ " $* " == *' lint '* ]]; then
+    as_checked build/gen/version.h
+    set -m      # in a process group of its own, which ends as a whole
+    { renice -n 19 "$BASHPID"; run_step lint; } >/dev/null &
+    set +m
+    lint_job=$!
+fi
+trap 'rm -rf "$scratch"; [ -z "$lint_job" ] || kill -- "-$lint_job" 2>/dev/null' EXIT
 
 passed=0 skipped=0 failed=() summary=()
 for name; do
     printf '== %s\n' "$name"
-    work=$scratch/$name
-    mkdir -p "$work"
-    TIMEFORMAT='%0R %0U %0S'
-    { time (set -e; "step_$name") 2>&1 | tee "$logs/$name.log"; } 2>"$scratch/time"
-    code=${PIPESTATUS[0]}
+    if [ "$name" = lint ]; then
+        wait "$lint_job"
+        lint_job=
+        cat "$logs/lint.log"
+    else
+        run_step "$name"
+    fi
+    code=$(<"$scratch/$name.code")
     case $code in
         0) outcome=ok passed=$((passed + 1)) ;;
         "$SKIPPED") outcome="skipped ($(tail -n 1 "$logs/$name.log"))" skipped=$((skipped + 1)) ;;
         *) outcome=FAILED failed+=("$name") ;;
     esac
-    read -r elapsed user system < <(tail -n 1 "$scratch/time")
+    read -r elapsed user system < <(tail -n 1 "$scratch/$name.time")
     summary+=("== $name: $outcome, $elapsed s ($((user + system)) s of CPU)")
     echo "${summary[-1]}"
 done

@@ -30,10 +30,12 @@ unit: deps-check
 	        $$(grep -iF '$(firstword $(subst /, ,$(subst *,,$(T))))' <<<"$$all" || echo "$$all"); exit 1; fi
 	$(Q)[ -d $(SHARED)/captures ] || echo 'skipped: captures and real traces, there is no $(SHARED)'
 
-# Tests under the sanitizers. Their build is also that of the second compiler in `make determinism-quick`.
-.PHONY: all-sanitized unit-sanitized scenario-sanitized
-all-sanitized unit-sanitized scenario-sanitized: %-sanitized:
-	$(Q)$(MAKE) --no-print-directory $* SANITIZE=1 BUILD=build/check-clang CC=clang OPT=-O0 PATH_OPT=-O1 DEBUG=-g1
+# Tests under the sanitizers. Their build is also that of the second compiler in `make determinism-quick`, and it has
+# the coverage counters that `make fuzz-seeded` needs.
+.PHONY: all-sanitized unit-sanitized scenario-sanitized fuzzers-sanitized
+all-sanitized unit-sanitized scenario-sanitized fuzzers-sanitized: %-sanitized:
+	$(Q)$(MAKE) --no-print-directory $* SANITIZE=1 BUILD=build/check-clang CC=clang DEBUG=-g1 \
+	    OPT='-O0 -fsanitize-coverage=inline-8bit-counters,pc-table' PATH_OPT=-O1
 
 # Each test that proto/CONFORMANCE.md names has passed in the last `make unit`, which must have had no T=.
 TAPS ?= $(BUILD)/tests/unit.tap
@@ -106,7 +108,7 @@ lint: deps-check
 	$(Q)$(MAKE) --no-print-directory $(BUILD)/gen/version.h
 	$(Q)QUICK=$(QUICK) tests/lint.sh -std=c11 -D_GNU_SOURCE -I. -Iproto -I$(BUILD)/gen -Itests/unit $(PKG_CFLAGS)
 
-# Scenario files, whole runs, bad input, from the command line.
+# Scenario files, whole runs, bad input, from the command line. SLOW=no and SLOW=only: see tests/scenario/slow.txt.
 .PHONY: scenario
 scenario: $(BINARY) $(LIBMIP6)
 	$(Q)tests/scenario/run.sh $(BINARY) $(T)
@@ -211,13 +213,13 @@ fuzzers: $(FUZZERS)
 # get as far as the mobility options. T=name picks. fuzz-seeded is short and repeatable.
 FUZZ_SECONDS ?= 60
 .PHONY: fuzz fuzz-seeded
-fuzz-seeded: override FUZZ_SECONDS := seeded
-fuzz: FUZZ_OPT := -O1
-fuzz-seeded: FUZZ_OPT := -O0
-fuzz fuzz-seeded: deps-check
+fuzz: deps-check
 	$(Q)$(MAKE) --no-print-directory fuzzers CC=clang SANITIZE=1 BUILD=build/fuzz \
-	    OPT='$(FUZZ_OPT) -fsanitize=fuzzer-no-link' PATH_OPT=-O1
+	    OPT='-O1 -fsanitize=fuzzer-no-link'
 	$(Q)tests/fuzz/run.sh build/fuzz/fuzz $(FUZZ_SECONDS) $(T)
+fuzz-seeded: deps-check
+	$(Q)$(MAKE) --no-print-directory fuzzers-sanitized
+	$(Q)tests/fuzz/run.sh build/check-clang/fuzz seeded $(T)
 
 BENCHES := $(patsubst tests/bench/%.c,$(BUILD)/bench/%,$(wildcard tests/bench/bench_*.c))
 $(BUILD)/bench/%: tests/bench/%.c $(LIBSIM) $(LIBMIP6)

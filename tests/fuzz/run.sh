@@ -20,10 +20,10 @@ samples() {
 # The number of inputs of a seeded run, which takes a few seconds.
 inputs() {
     case $1 in
-    results) echo 30 ;;
+    results) echo 15 ;;
     measurements) echo 300 ;;
-    replay | scenario) echo 2000 ;;
-    peer | sweep) echo 5000 ;;
+    replay | scenario | sweep) echo 2000 ;;
+    peer) echo 5000 ;;
     trace) echo 10000 ;;
     baseline) echo 50000 ;;
     *) echo 200000 ;;

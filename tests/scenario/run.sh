@@ -1,11 +1,14 @@
 #!/usr/bin/env bash
 # Run the scenario tests. Usage: run.sh BINARY [NAME-PREFIX]; `skip` of lib.sh explains the exit codes 77 and 78.
+# SLOW=only runs just the tests that slow.txt lists, and SLOW=no just the others.
 set -uo pipefail
 TOP=$(cd "$(dirname "$0")/../.." && pwd)
 export TOP MIP6SIM
 unset MAKEFLAGS     # of the make that runs this
 MIP6SIM=$(realpath "$1")
 compgen -G "$TOP/tests/scenario/${2:-}*.test" >/dev/null || { echo "there is no test ${2:-}: see tests/scenario"; exit 2; }
+part=${SLOW:-all}
+unset SLOW          # for tests that call this script
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export XDG_DATA_HOME=$work/data   # where mip6sim remembers policies
@@ -33,9 +36,20 @@ one() {
     [ $code != 78 ] || echo "skipped the remainder of $name: $(tail -n 1 "$work/$name.log")"
 }
 export -f one close_others
+
+# Passes on those of the paths on standard input that belong to the part.
+in_part() {
+    local only=()
+    case $part in
+        all) cat; return ;;
+        no) only=(--invert-match) ;;
+    esac
+    grep "${only[@]}" -Ff <(sed -n 's|^[^#].*|/&.test|p' "$TOP/tests/scenario/slow.txt")
+}
 # The longest first, since nobody should wait for one at the end: sweep-killed, then the largest. More jobs than
 # processors: some tests wait.
-ls -S "$TOP"/tests/scenario/"${2:-}"*.test | awk '/sweep-killed/ {print; next} {rest = rest $0 "\n"} END {printf "%s", rest}' |
+ls -S "$TOP"/tests/scenario/"${2:-}"*.test | in_part |
+    awk '/sweep-killed/ {print; next} {rest = rest $0 "\n"} END {printf "%s", rest}' |
     xargs -P 4 -I{} bash -c 'one "$1" "$2"' _ {} "$work" | tee "$work/summary"
 failed=$(grep -c '^FAILED' "$work/summary")
 printf '%d passed, %d failed, %d skipped\n' "$(grep -c '^ok' "$work/summary")" "$failed" \
