@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "analysis/base/format.h"
+
 /* What the tables tell about a node at one moment. Simultaneous marks apply in this order. The
  * numbers appear in the query below. */
 typedef enum mark {
@@ -19,23 +21,25 @@ typedef enum mark {
     MARK_GONE = 9,              /* it has left the simulation */
     MARK_SETTLED = 10,          /* a period in table unknown_service has ended */
     MARK_CONTESTED = 11,        /* such a period has begun */
-    MARK_INTERRUPTED = 12,      /* a row of table outage begins, with or without a history */
-    MARK_RESUMED = 13           /* that row ends, even if it is censored */
+    MARK_INTERRUPTED = 12,      /* any measured outage begins, with or without a history */
+    MARK_RESUMED = 13           /* that outage ends, even if it is censored */
 } mark;
 
-/* SQL: the marks as node, time, mark and agent. Arguments: the quoted names of the nodes, then
- * FROM_HISTORY or FROM_EVENTS, then PATH_ENDS if the file has that table. */
+/* SQL: the marks as node, time, mark and agent. Arguments: the quoted names of the nodes, all
+ * outages, FROM_HISTORY or FROM_EVENTS, and PATH_ENDS if the file has that table. */
 #define MARKS \
     "WITH mine AS (SELECT run_id, node_id AS mn_id, name FROM node WHERE run_id = ?1" \
     "  AND name IN (%s))," \
+    " interruption AS (SELECT * FROM %s WHERE mn_id IN (SELECT mn_id FROM mine)" \
+    "  AND ended_ns > began_ns)," \
     " stop AS MATERIALIZED (SELECT node_id, iif(kind = 'leave', 3, 2) AS mark," \
     "  coalesce(iif(kind = 'leave', " LAST_SERVING ", NULL), began_ns) AS ns FROM failure f" \
     "  WHERE run_id = ?1)," \
     " marks(mn_id, ns, mark, agent) AS (%s" \
     "  UNION ALL SELECT mn_id, ns, mark, node_id FROM stop JOIN mine" \
     "  UNION ALL SELECT mn_id, ended_ns, 4, node_id FROM failure JOIN mine USING (run_id)" \
-    "  UNION ALL SELECT mn_id, began_ns, 12, NULL FROM outage WHERE " OF_MINE \
-    "  UNION ALL SELECT mn_id, ended_ns, 13, NULL FROM outage WHERE " OF_MINE \
+    "  UNION ALL SELECT mn_id, began_ns, 12, NULL FROM interruption" \
+    "  UNION ALL SELECT mn_id, ended_ns, 13, NULL FROM interruption" \
     "  UNION ALL SELECT mn_id, t_ns, 9, NULL FROM event WHERE " OF_MINE " AND kind = 'mn-left'%s)" \
     " SELECT m.name, ns / 1e9, mark, (SELECT name FROM node WHERE run_id = ?1" \
     "  AND node_id = agent) FROM marks JOIN mine m USING (mn_id) WHERE ns IS NOT NULL" \
@@ -78,12 +82,21 @@ typedef struct followed_node {
     bool drains;                /* that agent has begun a shutdown, and has not returned */
     bool contested;             /* its packets may go to other agents, too */
     int outages;                /* those in progress, which rule out PERHAPS_SERVED */
-    int interruptions;          /* rows of table outage in progress, which rule out any stay */
+    int interruptions;          /* measured outages in progress, which rule out any stay */
 } followed_node;
 
 bool analysis_has_history(analysis_results *r, int64_t run_id)
 {
     return analysis_any(r, "SELECT 1 FROM node_service WHERE run_id = %" G_GINT64_FORMAT, run_id);
+}
+
+const char *analysis_all_outages_sql(analysis_results *r)
+{
+    return analysis_print(
+        "(SELECT mn_id, direction, began_ns, ended_ns FROM outage WHERE run_id = ?1%s)",
+        analysis_has_table(r, "reassignment_outage")
+            ? " UNION ALL SELECT mn_id, NULL, began_ns, ended_ns FROM reassignment_outage"
+              " WHERE run_id = ?1" : "");
 }
 
 bool analysis_lacks_session_ends(analysis_results *r, int64_t run_id)
@@ -229,6 +242,7 @@ GPtrArray *analysis_stays(analysis_results *r, int64_t run_id, const GPtrArray *
     }
     g_autofree char *names = analysis_quoted_names(nodes);
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, MARKS, names,
+                                               analysis_all_outages_sql(r),
                                                history ? FROM_HISTORY : FROM_EVENTS,
                                                analysis_has_table(r, "node_path") ? PATH_ENDS : "");
     while (analysis_row(r, s)) {

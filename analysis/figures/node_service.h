@@ -18,6 +18,10 @@ bool analysis_has_history(analysis_results *results, int64_t run_id);
 /* Earlier releases recorded the end of a session only with [record] node-history. */
 bool analysis_lacks_session_ends(analysis_results *results, int64_t run_id);
 
+/* SQL: a subquery for the outages of run ?1 (mn_id, direction, began_ns, ended_ns), whether a
+ * failure or a reassignment caused them. The latter have no direction. */
+const char *analysis_all_outages_sql(analysis_results *results);
+
 /* For each of the named mobile nodes, a GArray of its analysis_stays by time. An agent serves no
  * node while it has crashed, hangs or is isolated, and a measured outage interrupts a stay. The
  * arrays are freed with the result. */
