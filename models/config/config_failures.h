@@ -13,5 +13,8 @@
 model_agent_settings *model_settings_agent(const model_settings *settings, const sim_section *at,
                                            const char *key, const char *name, GError **error);
 
+/* How long a leaving agent notifies its nodes (PROTOCOL 10); 0 if it does not. */
+int64_t model_settings_drain_ns(const model_settings *settings, const model_agent_settings *agent);
+
 /* Fill `failures` of the settings. Agents and sites must be known. False with *error. */
 bool model_settings_read_failures(model_settings *settings, GError **error);
