@@ -41,6 +41,8 @@ static const omission omissions[] = {
     {"^(failure_outage_(mean|median|p99)|takeover_time)", "failure_outages_unfinished",
      .all = "failure_outages", .matters = 0.01, .censored = true, .cases = ANALYSIS_OUTAGES,
      .predicate = "leaves more outages unfinished"},
+    {"^failure_(outage|nodes_hit)", "failure_nodes_unattributed", .others = "failure_nodes_hit",
+     .matters = 0.05, .predicate = "has more interruptions that do not count as outages"},
     {"^signalling_outage_", "signalling_outages_unfinished", .all = "signalling_outages",
      .matters = 0.01, .censored = true, .predicate = "leaves more signalling outages unfinished"},
     /* A reassignment that failed may have interrupted its node for longer than any other. */

@@ -69,6 +69,7 @@ typedef struct node_failures {
     uint32_t displaced_by;
     uint32_t orphaned_by;           /* the last failure whose orphan the node has ceased to be */
     bool rejected;                  /* by an agent, since the node last registered */
+    bool is_stranded;               /* it has lost its service, and no failure explains that */
     bool has_unattributed_streak;   /* see the metric failure_nodes_unattributed */
     bool watched;                   /* has flows that are measured */
     bool gone;                      /* has left the simulation, and has not registered since */

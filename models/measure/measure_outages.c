@@ -330,6 +330,16 @@ static void begin_outage(model_measure *m, uint32_t node, outage *o, uint32_t fa
     count_hit(m->failures, node, failure);
 }
 
+/* A later failure cannot interrupt a node that has no service anyway, nor can it spare that node. */
+static void strand(model_measure *m, uint32_t node)
+{
+    node_failures *n = &m->failures->nodes[node];
+    if (!m->nodes[node].has_registered)
+        return;
+    n->is_stranded = true;
+    bind_to(m->failures, n, NO_AGENT);
+}
+
 /* Turns a streak into an outage if it is too long for a handover, and a failure explains it. */
 static void judge_streak(model_measure *m, uint32_t node, outage *o)
 {
@@ -338,9 +348,14 @@ static void judge_streak(model_measure *m, uint32_t node, outage *o)
     note_interruption(m, node);
     const uint32_t failure = failure_of_streak(m, node, o);
     node_failures *n = &m->failures->nodes[node];
-    if (failure && (was_sound(m->failures) || unbound(m, n)))
+    if (!failure) {
+        if (lacks_agent(m, node))
+            strand(m, node);
+        return;
+    }
+    if (!n->is_stranded && (was_sound(m->failures) || unbound(m, n)))
         begin_outage(m, node, o, failure);
-    else if (failure)
+    else
         n->has_unattributed_streak = true;
 }
 
@@ -366,6 +381,10 @@ static void lose_to(model_measure *m, uint32_t node, unsigned direction, uint32_
     node_failures *n = &m->failures->nodes[node];
     outage *o = &n->direction[direction];
     const int64_t now = sim_now(m->setup.net->engine);
+    if (n->is_stranded && o->failure == 0) {
+        n->has_unattributed_streak = true;
+        return;
+    }
     if (o->failure && was_idle(o, now) && (o->served || failure != o->failure))
         end_outage(m, node, direction, now, false);     /* this loss begins another outage */
     if (o->failure == 0) {
@@ -434,7 +453,12 @@ void model_failures_recovered(model_measure *m, const sim_packet *packet, uint32
     if (end == NOT_COUNTED)
         return;
     m->failures->baseline.delivered += m->failures->all->len == 0;
-    outage *o = &m->failures->nodes[end / 2].direction[end % 2];
+    node_failures *n = &m->failures->nodes[end / 2];
+    outage *o = &n->direction[end % 2];
+    if (n->is_stranded && via < m->setup.n_agents) {
+        n->is_stranded = false;
+        bind_to(m->failures, n, n->agent);
+    }
     if (o->failure == 0) {
         if (packet->created_ns >= o->streak_ns)
             clear_outage(m, o);
@@ -502,7 +526,7 @@ static void node_registered(struct failures *f, node_failures *n, uint16_t agent
     n->target = NO_AGENT;
     n->displaced_by = 0;
     n->seen = f->all->len;
-    n->gone = n->rejected = false;
+    n->gone = n->rejected = n->is_stranded = false;
     n->direction[0].served = n->direction[1].served = true;
 }
 
@@ -537,6 +561,10 @@ void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *tra
         break;
     case MIP6_TRACE_MN_REFUSED:
         n->rejected = n->rejected || peer != NO_AGENT;
+        /* After this status the node stops using its home address, until it registers again. */
+        if (trace->code == MIP6_STATUS_DAD_FAILED && !unbound(m, n) &&
+            !failure_during(m, node, trace->now_ns, trace->now_ns))
+            strand(m, node);
         break;
     case MIP6_TRACE_MN_SWITCH:
         n->target = peer;
