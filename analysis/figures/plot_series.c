@@ -236,6 +236,14 @@ double analysis_plot_bound_reach(const analysis_plot *p, const analysis_runs *ru
     return is_bound ? analysis_metric(p->results, runs, metric).mean + queued : NAN;
 }
 
+char *analysis_plot_metric_axis(analysis_plot *p, const char *metric, double *factor)
+{
+    double most = 0;
+    ANALYSIS_EACH(const analysis_runs, runs, p->subject->groups)
+        most = fmax(most, analysis_metric(p->results, runs, metric).mean);
+    return analysis_metric_axis(analysis_metric_row_find(metric), most, factor);
+}
+
 const char *analysis_plot_qualified(analysis_plot *p, const char *metric, const char *label)
 {
     if (analysis_weighted_nodes_note(p->results, p->ids, metric))
@@ -285,7 +293,7 @@ static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id)
                                                 "loss_ratio");
     const char *label = plain;
     if (lost >= ANALYSIS_LEAST_LOSS || all.mean >= ANALYSIS_LEAST_LOSS ||
-        (p->subject->is_lossy && all.mean > 0)) {
+        (p->subject->is_lossy && lost > 0)) {
         label = analysis_print("%s, %s lost", label, analysis_plot_percent(lost));
         if (all.n > 1)
             label = analysis_print("%s (mean of %zu runs: %s)", label, all.n,
