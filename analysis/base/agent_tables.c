@@ -231,9 +231,20 @@ static void add_line_rows(const agent_view *v, const agent_line *line, analysis_
         add_time_row(rows, "time in service", true, in_service, v->n);
 }
 
+/* Returns the share of the time with some agents absent, or NAN if the columns differ in it. */
+static double common_absence(const agent_view *v)
+{
+    double least = 1, most = 0;
+    ANALYSIS_EACH(const analysis_distribution, d, v->distributions) {
+        least = fmin(least, d->incomplete);
+        most = fmax(most, d->incomplete);
+    }
+    return most - least > 0.005 ? NAN : most;
+}
+
 /* Adds the rows about all agents together, including the agents that the table omits. The short
  * form (`brief`) shows the time of overload only if no agent was ever absent, since it has no room
- * for that row otherwise. */
+ * for that row otherwise. Its heading gives the time of absence, unless the columns differ. */
 static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
 {
     g_autofree double *overloaded = g_new(double, v->n), *incomplete = g_new(double, v->n);
@@ -252,7 +263,7 @@ static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
         limits = limits || line->limited;
     if (brief ? any_overloaded && !has_absences(v) : limits && measured)
         add_time_row(rows, "time any is overloaded", false, overloaded, v->n);
-    if (has_absences(v) && !brief)
+    if (has_absences(v) && (!brief || isnan(common_absence(v))))
         add_time_row(rows, "time any is out of service", false, incomplete, v->n);
     if (any_unserved)
         add_time_row(rows, "lost, not counted as load", false, unserved, v->n);
@@ -398,16 +409,14 @@ static const char short_subject[] = "mean load over time";
 
 static const char *heading_with_absences(const agent_view *v)
 {
-    double least = 1, most = 0;
-    ANALYSIS_EACH(const analysis_distribution, d, v->distributions) {
-        least = fmin(least, d->incomplete);
-        most = fmax(most, d->incomplete);
-    }
+    const double absence = common_absence(v);
+    if (isnan(absence))
+        return ranked_heading(v, true, short_subject);
     agent_view unnamed = *v;
     unnamed.pools = 0;      /* the line has no room for the name of the pool */
-    return analysis_print("%s; some absent %s%s of the time",
+    return analysis_print("%s; some absent %s of the time",
                           ranked_heading(&unnamed, true, short_subject),
-                          most - least > 0.005 ? "≤" : "", analysis_time_share_text(most));
+                          analysis_time_share_text(absence));
 }
 
 static void add_short_table(GPtrArray *tables, const agent_view *v, guint most_agents)
