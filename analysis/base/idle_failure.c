@@ -92,7 +92,9 @@ const char *analysis_idle_failure_note(analysis_results *r, const char *all_ids,
                                      agents->str,
                                      has_outages ? "" : ", and no outage was measured");
     if (!is_always)
-        return analysis_print("%s; those runs do not test failover", met);
+        return analysis_print("%s; those cases do not test failover", met);
+    if (!analysis_all_failures_idle(r, run_ids))
+        return analysis_print("%s; only the other failures can test failover", met);
     g_autofree char *busy = busiest_agent(r, run_ids, first_ns);
     return analysis_print("%s; it does not test failover%s", met,
                           busy ? analysis_print(". To test it, fail %s instead", busy) : "");

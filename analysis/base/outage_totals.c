@@ -14,9 +14,11 @@ typedef enum totals_column {
     TOTALS_IS_MIXED, TOTALS_IS_REPEATED, TOTALS_IS_IDLE
 } totals_column;
 
-/* Returns a row for each kind of failure in each configuration that the note concerns. Kinds are
- * counted over all policies at a point, since a kind that causes no outage under one policy also
- * makes the means unlike. As in tables, each run has the same weight. */
+/* Returns a row for each kind of failure under each policy, at the points that the note concerns,
+ * since a total is of use only beside those of the other policies. A policy that lacks the swept
+ * key belongs to all points. Kinds are counted over all policies at a point, since a kind that
+ * causes no outage under one policy also makes the means unlike. As in tables, each run has the
+ * same weight. */
 static sqlite3_stmt *query_outage_totals(analysis_results *r, const char *ids, int64_t failure)
 {
     return analysis_query(r, failure,
@@ -36,13 +38,15 @@ static sqlite3_stmt *query_outage_totals(analysis_results *r, const char *ids, i
         "  (SELECT group_concat(value, ', ') FROM run_param p"
         "   WHERE p.run_id = first_run AND key IN varied) AS point"
         "  FROM of_runs JOIN used USING (run_id) GROUP BY first_run, kind),"
-        " judged AS (SELECT *, min(kind) OVER at_point <> max(kind) OVER at_point AS is_mixed,"
+        " judged AS MATERIALIZED (SELECT *,"
+        "  min(kind) OVER at_point <> max(kind) OVER at_point AS is_mixed,"
         "  max(n) OVER (PARTITION BY first_run) > 1 + %d / 100.0 AS is_repeated FROM of_kinds"
         "  WINDOW at_point AS (PARTITION BY point))"
         " SELECT first_run, iif((SELECT min(policy) <> max(policy) FROM used),"
         "  ' under ' || policy, '') || coalesce(' at ' || point, ''),"
         "  iif(kind = 'leave', 'drain', kind), seconds, censored, is_mixed, is_repeated, idle"
-        " FROM judged WHERE is_mixed OR is_repeated ORDER BY first_run, 3",
+        " FROM judged WHERE EXISTS (SELECT 1 FROM judged j WHERE (j.is_mixed OR j.is_repeated)"
+        "  AND coalesce(j.point = judged.point, 1)) ORDER BY first_run, 3",
         ids, ids, analysis_idle_failure_sql(r), ANALYSIS_TRIFLE_PERCENT);
 }
 

@@ -143,6 +143,25 @@ static guint count_combinations(const analysis_page *page, const GPtrArray *keys
     return g_hash_table_size(all);
 }
 
+/* The label of a redundancy system, such as "haha", omits the default policy. */
+static void put_implied_policy(analysis_page *page)
+{
+    g_autoptr(GPtrArray) labels = g_ptr_array_new();
+    ANALYSIS_EACH(const analysis_runs, runs, page->groups) {
+        const char *label = g_intern_string(runs->policy);
+        const int64_t run_id = g_array_index(runs->run_ids, int64_t, 0);
+        g_autofree char *name = analysis_recorded(page->results, run_id, "policy.name");
+        if (g_strcmp0(name, "static-dhaad") == 0 && !strstr(label, name) &&
+            !g_ptr_array_find(labels, label, NULL))
+            g_ptr_array_add(labels, (gpointer)label);
+    }
+    if (labels->len == 0)
+        return;
+    analysis_page_put(page, "Under ");
+    put_policy_list(page, labels);
+    analysis_page_put(page, ", the assignment policy was static-dhaad. ");
+}
+
 void analysis_report_cases(analysis_page *page)
 {
     g_autoptr(GPtrArray) keys = varied_keys(page), policies = policies_with(page, NULL);
@@ -154,6 +173,7 @@ void analysis_report_cases(analysis_page *page)
     analysis_page_put(page, "We evaluated the %s ", policies->len > 1 ? "policies" : "policy");
     put_policy_list(page, policies);
     analysis_page_put(page, ". ");
+    put_implied_policy(page);
 }
 
 /* ---- keys that are not at their defaults ---------------------------------------------------- */
