@@ -330,7 +330,7 @@ static void begin_outage(model_measure *m, uint32_t node, outage *o, uint32_t fa
     count_hit(m->failures, node, failure);
 }
 
-/* A later failure cannot interrupt a node that has no service anyway, nor can it spare that node. */
+/* A later failure can neither interrupt nor spare a node that has no service anyway. */
 static void strand(model_measure *m, uint32_t node)
 {
     node_failures *n = &m->failures->nodes[node];
