@@ -236,14 +236,6 @@ double analysis_plot_bound_reach(const analysis_plot *p, const analysis_runs *ru
     return is_bound ? analysis_metric(p->results, runs, metric).mean + queued : NAN;
 }
 
-char *analysis_plot_metric_axis(analysis_plot *p, const char *metric, double *factor)
-{
-    double most = 0;
-    ANALYSIS_EACH(const analysis_runs, runs, p->subject->groups)
-        most = fmax(most, analysis_metric(p->results, runs, metric).mean);
-    return analysis_metric_axis(analysis_metric_row_find(metric), most, factor);
-}
-
 const char *analysis_plot_qualified(analysis_plot *p, const char *metric, const char *label)
 {
     if (analysis_weighted_nodes_note(p->results, p->ids, metric))

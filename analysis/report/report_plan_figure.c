@@ -184,9 +184,8 @@ static void put_plan_lines(analysis_plot *p, const plan_chart *c)
 static void draw_plan_chart(analysis_plot *p, plan_chart *c)
 {
     const analysis_metric_row *row = analysis_metric_row_find(c->requirement->metric);
-    g_autofree char *label = row->name
-        ? analysis_metric_axis(row, c->requirement->value, &c->factor)
-        : g_strdup(c->requirement->metric);
+    g_autofree char *label = row->name ? analysis_metric_axis(row, &c->factor)
+                                       : g_strdup(c->requirement->metric);
     g_ptr_array_set_size(c->policies, (gint)MIN(c->policies->len, ANALYSIS_MOST_LINES));
     ANALYSIS_EACH(const char, policy, c->policies) {
         put_policy_block(p, c, policy, false);
