@@ -13,7 +13,6 @@
 
 /* The time axis is divided into STEPS intervals of about one pixel. */
 enum { STEPS = 800, LANE_HEIGHT = 30, HEADING_ROOM = 8, LANE_ROOM = 11 };
-enum { LOWEST_BAR = 2 };        /* pixels; the axis would cover a lower one */
 enum { COVER_TAG = 900 };       /* of a gnuplot object and a label */
 
 #define COLOUR "'#7a0177'"
@@ -261,9 +260,9 @@ static void begin_unserved_lane(analysis_plot *p, const analysis_unserved *u, co
     analysis_plot_add(p, "set yrange [0:%.0f]; set ytics (0, '%s' %.0f)", top, label, top);
 }
 
-/* Writes the values into the data block that was begun last, and draws them below `top`. */
+/* Writes the values into the data block that was begun last, and draws them. */
 static void fill_unserved_lane(analysis_plot *p, const analysis_unserved *u,
-                               const unserved_lane *lane, double top, int block)
+                               const unserved_lane *lane, int block)
 {
     for (int first = 0, end = 1; end <= STEPS; end++) {
         if (end < STEPS && lane->values[end] == lane->values[first])
@@ -276,13 +275,11 @@ static void fill_unserved_lane(analysis_plot *p, const analysis_unserved *u,
     const double step_s = (u->to_s - u->from_s) / STEPS;
     if (lane->most > 0 && step_s >= 2)
         analysis_plot_note(p, "Lanes below a panel show the largest value in each %.0f s", step_s);
-    const double lowest = top * LOWEST_BAR / LANE_HEIGHT;
     if (lane->most == 0)
         analysis_plot_add(p, "plot NaN notitle");
     else
-        analysis_plot_add(p, "plot %s index %d using 1:3:1:2:(0):($3 < %.6g ? %.6g : $3) with "
-                             "boxxyerror fs solid border lc rgb " COLOUR " fc rgb " COLOUR
-                             " notitle", p->file, block, lowest, lowest);
+        analysis_plot_add(p, "plot %s index %d using 1:3:1:2:(0):3 with boxxyerror fs solid border "
+                             "lc rgb " COLOUR " fc rgb " COLOUR " notitle", p->file, block);
 }
 
 static const char *unserved_words(analysis_plot *p, const unserved_run *run)
@@ -307,7 +304,7 @@ static void put_nodes_lane(analysis_plot *p, const analysis_unserved *u, guint g
                                          analysis_scale_of(p->results, id) > 1 ? "sampled " : "",
                                          reason, analysis_format_count(run->nodes.most));
     begin_unserved_lane(p, u, heading, u->most_nodes, g + 1 == p->shown && !has_loss_lane(u, g));
-    fill_unserved_lane(p, u, &run->nodes, u->most_nodes,
+    fill_unserved_lane(p, u, &run->nodes,
                        analysis_plot_block(p, "nodes without service", "from-s to-s nodes"));
 }
 
@@ -338,7 +335,7 @@ static void put_loss_lane(analysis_plot *p, const analysis_unserved *u, guint g)
         u->runs[g].has_downloads ? "; stalled downloads send few" : "");
     begin_unserved_lane(p, u, heading, ceil(u->loss_top), g + 1 == p->shown);
     cover_unrecorded(p, u, u->runs[g].loss_from_s);
-    fill_unserved_lane(p, u, &u->runs[g].loss, ceil(u->loss_top),
+    fill_unserved_lane(p, u, &u->runs[g].loss,
                        analysis_plot_block(p, "packets lost", "from-s to-s packets"));
     analysis_plot_add(p, "unset object %d; unset label %d", COVER_TAG, COVER_TAG);
 }
