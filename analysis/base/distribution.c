@@ -14,6 +14,7 @@ typedef struct standing {
     guint pool;
     double values[ANALYSIS_N_RANKED];
     double offered_bps;
+    bool drains;
 } standing;
 
 /* The sums and samples from which an analysis_rank is computed. */
@@ -154,11 +155,14 @@ static double *ranked_values(const collector *c, analysis_ranked q)
 static bool is_in_period(const collector *c)
 {
     guint serving = 0;
-    for (guint i = 0; i < c->n; i++)
+    bool drains = false;
+    for (guint i = 0; i < c->n; i++) {
         serving += isnan(c->agents[i].values[ANALYSIS_RANKED_LOAD]) ? 0 : 1;
+        drains = drains || c->agents[i].drains;
+    }
     if (c->period == ANALYSIS_SOME_ABSENT)
         return serving > 0 && serving < c->n;
-    return c->period == ANALYSIS_WHOLE_TIME || serving == c->n;
+    return c->period == ANALYSIS_WHOLE_TIME || (serving == c->n && !drains);
 }
 
 /* Add one value of the agents to the sums of their ranks. */
@@ -266,6 +270,7 @@ static void measure_agent(standing *s, const analysis_agent_samples *a, guint fi
     if (last >= a->samples->len)
         return;
     double from_s = sample_at(a, first)->t_s, to_s = sample_at(a, last)->t_s;
+    s->drains = analysis_agent_drains(a, from_s, to_s);
     if (!analysis_agent_serves(a, from_s, to_s))
         return;
     *load = *nodes = s->offered_bps = 0;
@@ -288,12 +293,14 @@ static void measure_agents(collector *c, const GPtrArray *agents, guint first, g
         measure_agent(&c->agents[i], agents->pdata[i], first, last);
 }
 
-/* The first time after t_s at which an agent enters or leaves service; at most end_s. */
+/* The first time after t_s at which an agent enters service, begins to drain or leaves service; at
+ * most end_s. */
 static double next_change_s(const GPtrArray *agents, double t_s, double end_s)
 {
     ANALYSIS_EACH(const analysis_agent_samples, a, agents)
         ANALYSIS_EACH_IN(const analysis_absence, away, a->absences) {
-            const double change_s = away->stopped_s > t_s ? away->stopped_s : away->to_s;
+            const double change_s = away->from_s > t_s    ? away->from_s
+                                  : away->stopped_s > t_s ? away->stopped_s : away->to_s;
             end_s = change_s > t_s ? fmin(end_s, change_s) : end_s;
         }
     return end_s;
@@ -358,10 +365,11 @@ static void add_service(collector *c, analysis_results *r, int64_t run_id, const
     while (from_s < end_s) {
         const double to_s = next_change_s(agents, from_s, end_s);
         g_autofree guint *serving = g_new0(guint, c->d->pools->len + 1);
-        bool complete = true;
+        bool complete = true, drains = false;
         for (guint i = 0; i < c->n; i++) {
             const analysis_agent_samples *a = agents->pdata[i];
             const guint pool = c->agents[i].pool;
+            drains = drains || analysis_agent_drains(a, from_s, to_s);
             if (analysis_agent_serves(a, from_s, to_s)) {
                 c->ranks[c->first_rank[pool] + serving[pool]++].seconds += to_s - from_s;
                 continue;
@@ -370,7 +378,8 @@ static void add_service(collector *c, analysis_results *r, int64_t run_id, const
             c->several_absent |= c->d->absent && strcmp(c->d->absent, a->name) != 0;
             c->d->absent = g_intern_string(a->name);
         }
-        if (c->period != (complete ? ANALYSIS_SOME_ABSENT : ANALYSIS_ALL_SERVE))
+        if (c->period == ANALYSIS_WHOLE_TIME ||
+            (c->period == ANALYSIS_ALL_SERVE ? complete && !drains : !complete))
             mark_overloads(c, r, run_id, agents, from_s, to_s);
         c->d->has_left |= !complete && (was_complete || to_s >= end_s);
         was_complete |= complete;

@@ -8,7 +8,8 @@
  *
  * Ranks are comparable only if they are means over the same time. So the windows in which all
  * agents are in service are kept apart from the others, in which the survivors carry more. If the
- * number of survivors varies, the last ranks are filled during only a part of those windows.
+ * number of survivors varies, the last ranks are filled during only a part of those windows. While
+ * all are in service but one drains, the imbalance is intended, so that time is in neither period.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
