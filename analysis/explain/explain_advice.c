@@ -133,6 +133,15 @@ static const char *sync_advice(const advice_case *c)
           "registration only when its peers have a copy: see `sync` in [system]." : NULL;
 }
 
+static const char *defence_advice(const advice_case *c)
+{
+    return case_has(c, "SELECT 1 FROM failure f CROSS JOIN event e USING (run_id) WHERE" OF_NODE
+                       " AND f.kind = 'hang' AND e.kind = 'refused' AND detail = '134'"
+                       " AND t_ns BETWEEN began_ns AND ifnull(ended_ns, 9e18)")
+        ? "Other agents rejected registrations (status 134), because a hung agent still defends "
+          "its nodes' addresses: see `dad` in [home-link]." : NULL;
+}
+
 /* The advice is about the failure with the longest total outage. */
 static const char *failure_advice(const advice_case *c)
 {
@@ -156,6 +165,9 @@ static const char *failure_advice(const advice_case *c)
     const char *on_sync = strcmp(kind, "hang") == 0 ? sync_advice(c) : NULL;
     if (on_sync)
         return on_sync;
+    const char *on_defence = strcmp(kind, "hang") == 0 ? defence_advice(c) : NULL;
+    if (on_defence)
+        return on_defence;
     if (strcmp(kind, "hang") == 0 && !sqlite3_column_int(s, IS_MUTE))
         return "The hung agent still sent its advertisements and heartbeats, which can hide it "
                "from failover: see `hang-control` in [failure].";
