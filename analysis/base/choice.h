@@ -14,6 +14,8 @@ typedef struct analysis_choice_options {
     /* Policies, by label or name. Runs that have all of them are preferred. May be NULL. */
     const char *const *policies;
     const char *varied;                 /* scenario key in which runs may differ; or NULL */
+    /* Returns "; did you mean `x`?" for a policy that no run has, or "". `hint` may be NULL. */
+    const char *(*hint)(const char *word, const GPtrArray *names);
 } analysis_choice_options;
 
 typedef struct analysis_choice {
