@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# `make check-extended`: the longer suites whose outcome does not depend on timing. Every step runs, also after a
+# `make check-extended`: the suites that are too slow for `make check`. Every step runs, also after a
 # failure, and its output is kept in build/extended/STEP.log. Usage: extended.sh [STEP...]
 set -uo pipefail
 cd "$(dirname "$0")/.." || exit 3

@@ -8,6 +8,7 @@ unset MAKEFLAGS     # of the make that runs this
 MIP6SIM=$(realpath "$1")
 compgen -G "$TOP/tests/scenario/${2:-}*.test" >/dev/null || { echo "there is no test ${2:-}: see tests/scenario"; exit 2; }
 part=${SLOW:-all}
+[[ $part =~ ^(all|only|no)$ ]] || { echo "SLOW=$part: expected only or no"; exit 2; }
 unset SLOW          # for tests that call this script
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -37,7 +38,7 @@ one() {
 }
 export -f one close_others
 
-# Passes on those of the paths on standard input that belong to the part.
+# Filters the paths of tests on standard input according to SLOW.
 in_part() {
     local only=()
     case $part in
