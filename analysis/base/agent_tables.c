@@ -350,9 +350,10 @@ static GArray *add_agent_table(GPtrArray *tables, const agent_view *v, analysis_
     if (v->splits_ranks && by_window && !v->by_name && has_absences(v)) {
         add_period_rows(rows, v, q, most, ANALYSIS_ALL_SERVE);
         add_period_rows(rows, v, q, most, ANALYSIS_SOME_ABSENT);
-    } else {
-        add_chosen_rows(rows, v, q, most);
     }
+    /* Both periods are empty if an agent drains all the time. */
+    if (rows->len == 0)
+        add_chosen_rows(rows, v, q, most);
     return rows;
 }
 
@@ -390,6 +391,8 @@ static void add_extremes_by_period(GArray *rows, const agent_view *v)
         add_extreme_rows(rows, &part, analysis_print(", %s", period_words(period)));
         view_clear(&part);
     }
+    if (rows->len == 0)     /* an agent drains all the time */
+        add_extreme_rows(rows, v, "");
 }
 
 static void add_load_table(GPtrArray *tables, const agent_view *v, guint most_agents)

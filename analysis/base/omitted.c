@@ -237,7 +237,7 @@ analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *ru
     analysis_accuracy a = {.censored = is_censored(results, run_ids, row, means),
                            .coarse_s = analysis_coarse_resolution_s(results, run_ids, row->name)};
     a.lower_bound = a.censored || a.coarse_s > 0 || is_untimed(results, run_ids, row);
-    /* The mean omits failed reassignments, so its 0 s says no more than that of the maximum. */
+    /* The mean omits failed reassignments, so a mean of 0 s is only a lower bound if any failed. */
     if (mean == 0 && strcmp(row->name, "outage_mean") == 0 &&
         is_censored(results, run_ids, analysis_metric_row_find("outage_max"), means))
         a.lower_bound = true;

@@ -165,13 +165,13 @@ static const char *outage_count_text(const table *t, const analysis_runs *runs,
 }
 
 /* Marks a lower bound, and a mean of only some runs, whose number then replaces the spread. Output
- * for scripts keeps the number of an outage that fluid mode does not resolve. */
+ * for scripts always has a number, even where the short form has words for it. */
 static const char *marked_cell_text(const table *t, const analysis_runs *runs,
                                     const analysis_metric_row *as, const analysis_sample *v)
 {
     const char *some = as->name ? analysis_runs_mark(v->n, runs->run_ids->len) : "";
     const analysis_accuracy accuracy = analysis_runs_accuracy(t->results, runs, as);
-    if (accuracy.in_place_of_zero && (accuracy.lower_bound || t->style->brief))
+    if (accuracy.in_place_of_zero && t->style->brief)
         return accuracy.in_place_of_zero;
     if (accuracy.unresolved_below_s > 0 && t->style->brief)
         return analysis_unresolved_text(accuracy.unresolved_below_s);
@@ -186,7 +186,8 @@ static const char *row_label_of(const table *t, const analysis_metric_row *m)
     /* Scripts expect these shorter labels. A heading or a remark supplies what they lack. */
     static const char *const released[][2] = {{"settling_time", "settling time"},
                                               {"return_share_time", "return to 80 % load"},
-                                              {"returns_without_share", "returns below 80 %"}};
+                                              {"returns_without_share", "returns below 80 %"},
+                                              {"backhaul_rate", "busiest backhaul, Mbit/s"}};
     for (size_t i = 0; i < G_N_ELEMENTS(released); i++)
         if (strcmp(m->name, released[i][0]) == 0)
             return released[i][1];

@@ -108,6 +108,14 @@ static void put_return_remark(analysis_results *r, const char *ids, GString *out
                                   "next failure.");
 }
 
+static void put_backhaul_remark(analysis_results *r, const char *ids, GString *out)
+{
+    if (analysis_metric(r, &(analysis_runs){.ids = (char *)ids}, "backhaul_rate").mean > 0)
+        analysis_format_wrap(out, "The rate of the busiest backhaul is a mean over time, of both "
+                                  "directions together. Size a link by its peak load, which is "
+                                  "measured if the site has a `rate`.");
+}
+
 /* Names the first policy whose mean outage cannot be compared with that of the first column. */
 static void put_outage_mix(analysis_results *r, const GPtrArray *groups, GString *out)
 {
@@ -182,6 +190,7 @@ void analysis_summary_remarks(analysis_results *r, const GPtrArray *groups, cons
         put_sentence_if_any(analysis_estimate_note(r, ids), out);
         put_sentence_if_any(analysis_drain_note(r, ids), out);
         put_oracle_remark(groups, out);
+        put_backhaul_remark(r, ids, out);
     }
     put_idle_remarks(r, groups, out);
     if (has_all_rows) {

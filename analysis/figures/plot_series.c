@@ -267,13 +267,27 @@ static void tell_replications(analysis_plot *p, const GArray *chosen)
         analysis_plot_note(p, "Replication %s is shown, %s; --runs selects another", list->str,
                            analysis_typical_words(first));
     else
-        analysis_plot_note(p, "Each point shows one replication: %s; --runs selects others",
-                           list->str);
+        analysis_plot_note(p, "Each point shows one replication (numbers %s); --runs selects "
+                              "others", list->str);
+}
+
+/* If one panel gave its loss and another did not, the latter would seem to have lost nothing. */
+static bool has_notable_loss(analysis_plot *p)
+{
+    for (guint g = 0; g < p->runs->len; g++) {
+        g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT,
+                                              g_array_index(p->runs, int64_t, g));
+        if (fmax(analysis_metric(p->results, &(analysis_runs){.ids = id}, "loss_ratio").mean,
+                 analysis_metric(p->results, analysis_plot_group(p, g), "loss_ratio").mean) >=
+            ANALYSIS_LEAST_LOSS)
+            return true;
+    }
+    return p->subject->is_lossy;
 }
 
 /* Adds the loss of the run that is drawn to a label, because a picture of one run rarely shows it.
  * The mean of the group follows, so that a reader can judge how representative the run is. */
-static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id)
+static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id, bool is_notable)
 {
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
     const char *plain = p->subject->labels[analysis_plot_series(p, g)->index];
@@ -284,8 +298,7 @@ static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id)
     const analysis_sample all = analysis_metric(p->results, analysis_plot_group(p, g),
                                                 "loss_ratio");
     const char *label = plain;
-    if (lost >= ANALYSIS_LEAST_LOSS || all.mean >= ANALYSIS_LEAST_LOSS ||
-        (p->subject->is_lossy && lost > 0)) {
+    if (all.mean >= ANALYSIS_LEAST_LOSS || (is_notable && lost > 0)) {
         label = analysis_print("%s, %s lost", label, analysis_plot_percent(lost));
         if (all.n > 1)
             label = analysis_print("%s (mean of %zu runs: %s)", label, all.n,
@@ -309,12 +322,14 @@ static void choose_replications(analysis_plot *p)
         if (run_ids->len > 1)
             t = analysis_typical_of(p->results, p->subject->peers, t.run_id);
         g_array_append_val(p->runs, t.run_id);
-        label_with_run_loss(p, g, t.run_id);
         if (run_ids->len > 1 && !has_text(points, point, NULL)) {
             g_ptr_array_add(points, (gpointer)point);
             g_array_append_val(chosen, t);
         }
     }
+    const bool is_notable = has_notable_loss(p);
+    for (guint g = 0; g < p->runs->len; g++)
+        label_with_run_loss(p, g, g_array_index(p->runs, int64_t, g), is_notable);
     tell_replications(p, chosen);
 }
 

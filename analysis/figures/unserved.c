@@ -54,7 +54,8 @@ struct analysis_unserved {
 /* SQL: table `harm`, the periods in which a failure is known to leave a node without service. These
  * are its outages, which outlast a failure because a restarted agent has no bindings, and, if the
  * argument is true, its times at a failed agent. An unfinished outage ends when its node leaves.
- * Rejections from since_ns on belong to the period: in a drain they precede the first loss. */
+ * A rejection counts from since_ns on. For a drain that is its start, because rejections precede
+ * the first loss. */
 #define HARM \
     ", harm(mn_id, since_ns, from_ns, to_ns) AS MATERIALIZED (SELECT mn_id," \
     "  max(from_ns, began_ns), max(from_ns, began_ns), min(to_ns, coalesce(ended_ns, 9e18))" \

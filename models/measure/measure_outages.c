@@ -330,7 +330,8 @@ static void begin_outage(model_measure *m, uint32_t node, outage *o, uint32_t fa
     count_hit(m->failures, node, failure);
 }
 
-/* A later failure can neither interrupt nor spare a node that has no service anyway. */
+/* Marks a node that lost its service without a failure. Later failures count it neither as bound
+ * nor as hit. */
 static void strand(model_measure *m, uint32_t node)
 {
     node_failures *n = &m->failures->nodes[node];
