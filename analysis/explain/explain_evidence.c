@@ -87,8 +87,14 @@ static double seconds_of(const char *text, double otherwise)
     return text && analysis_quantity(text, &value, &unit) ? value : otherwise;
 }
 
+/* An attack whose packets were all refused explains no loss, unless it is a flood: refusing packets
+ * also takes an agent's time. */
 static void read_threats(analysis_evidence *e)
 {
+    const bool is_repelled = analysis_any(e->r,
+        "SELECT 1 FROM metric sent JOIN metric refused USING (run_id, value) WHERE run_id = %"
+        G_GINT64_FORMAT " AND sent.name = 'threat_packets' AND refused.name = 'threat_refused'",
+        e->run_id);
     g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, 0, NULL,
         "SELECT k.value, a.value, u.value FROM run_param k"
         " LEFT JOIN run_param a ON a.run_id = k.run_id"
@@ -101,7 +107,8 @@ static void read_threats(analysis_evidence *e)
             .floods = g_str_has_suffix((const char *)sqlite3_column_text(s, 0), "-flood"),
             .from_s = seconds_of((const char *)sqlite3_column_text(s, 1), 0),
             .to_s = seconds_of((const char *)sqlite3_column_text(s, 2), INFINITY)};
-        g_array_append_val(e->threats, t);
+        if (t.floods || !is_repelled)
+            g_array_append_val(e->threats, t);
     }
 }
 

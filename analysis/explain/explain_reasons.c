@@ -343,6 +343,9 @@ static analysis_reason infer_reason(const analysis_evidence *e, const analysis_n
         return ANALYSIS_REASON_REFUSED;
     const bool switches = is_switching(e, story, &gap, row->second);
     reason = reason_of_earlier_event(e, story, row);
+    /* An agent's own decision is better evidence than an attack at the same time. */
+    if (reason == ANALYSIS_REASON_ATTACK && switches && gap.next && gap.next->decider)
+        return ANALYSIS_REASON_CHANGE;
     if (reason == ANALYSIS_REASON_OTHER)
         reason = setback;
     return reason != ANALYSIS_REASON_OTHER ? reason : reason_of_state(e, story, row, switches);
@@ -377,8 +380,12 @@ analysis_reason analysis_explain_loss(analysis_evidence *e, const analysis_node_
     if (!is_gone && analysis_has_given_up(story, row->second) &&
         analysis_follows_rejection(story, ANALYSIS_ANY_STATUS, row->second))
         return ANALYSIS_REASON_REFUSED;
-    if (find_reason(row->cause, &reason))
-        return reason;
-    analysis_read_node_evidence(e, story->id);
-    return reason_with_long_queue(e, story, row, infer_reason(e, story, row));
+    if (!find_reason(row->cause, &reason)) {
+        analysis_read_node_evidence(e, story->id);
+        reason = reason_with_long_queue(e, story, row, infer_reason(e, story, row));
+    }
+    /* A node that an attacker has sent to a false agent gets no security association either. */
+    const bool is_misled = reason == ANALYSIS_REASON_KEYS && !is_served(story, row) &&
+                           analysis_is_attacked(e, false, row->second);
+    return is_misled ? ANALYSIS_REASON_ATTACK : reason;
 }
