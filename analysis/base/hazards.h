@@ -21,7 +21,7 @@
     " OR text GLOB 'max-bindings limits each VRRP group*'"                                  \
     " OR text GLOB 'heartbeats do not report*' OR text GLOB 'a drain took over*'"           \
     " OR text GLOB 'an agent declared a working peer*'"                                     \
-    " OR text GLOB 'a hung agent defended*'"                                                \
+    " OR text GLOB 'a hung agent *'"                                                        \
     " OR text GLOB 'most lost packets*' OR text GLOB 'the queue of a master*'"              \
     " OR text GLOB 'the policy takes capacities*' OR text GLOB 'packet gaps are rounded*')"
 
