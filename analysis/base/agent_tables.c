@@ -242,9 +242,9 @@ static double common_absence(const agent_view *v)
     return most - least > 0.005 ? NAN : most;
 }
 
-/* Adds the rows about all agents together, including the agents that the table omits. The short
- * form (`brief`) shows the time of overload only if no agent was ever absent, since it has no room
- * for that row otherwise. Its heading gives the time of absence, unless the columns differ. */
+/* Adds the rows about all agents together, including the agents that the table omits. To save room,
+ * the short form (`brief`) omits the time of overload if any agent was absent. It has a row for the
+ * time of absence only if that differs between the policies; otherwise the heading gives it. */
 static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
 {
     g_autofree double *overloaded = g_new(double, v->n), *incomplete = g_new(double, v->n);

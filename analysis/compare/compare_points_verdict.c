@@ -14,7 +14,8 @@ static analysis_standing listed_standing(const analysis_comparison *c, const ana
                                               : analysis_standing_of(c, m, policy);
 }
 
-/* Counts the points at which a metric tends to this standing, but is not significantly so. */
+/* Counts the sweep points at which the policy's mean of a metric is better or worse than the
+ * baseline's, as `standing` says, but the difference is not significant. */
 static guint count_tendencies(const GPtrArray *points, const char *name, guint policy,
                               analysis_standing standing)
 {
@@ -27,8 +28,8 @@ static guint count_tendencies(const GPtrArray *points, const char *name, guint p
     return n;
 }
 
-/* Counts the points that have the same runs of a policy as the first point, including that one. A
- * policy that lacks a swept key has the same runs at every value of the key. */
+/* Counts the sweep points, including the first, that reuse the first point's runs of this policy.
+ * Runs are reused if the swept key does not apply to the policy. */
 static guint count_shared_points(const GPtrArray *points, guint policy)
 {
     const GPtrArray *first = analysis_comparison_at(points, 0)->pairs;

@@ -126,9 +126,10 @@ static bool knows_victims(analysis_results *r, int64_t run_id)
            !analysis_lacks_session_ends(r, run_id);
 }
 
-/* The changes of the number of nodes, by time. Overlapping periods of a node count once. Stalled
- * downloads send few packets, so their loss understates a failure; a run with downloads therefore
- * counts all nodes that a failure is known to harm. */
+/* Returns the changes in the number of nodes without service, sorted by time. Overlapping periods
+ * of a node count once. Normally only rejected nodes are counted, because the lane of lost packets
+ * shows a failure. A stalled download loses few packets, so a run with downloads also counts the
+ * nodes that are in an outage or at a failed agent. */
 static GArray *read_count_changes(analysis_results *r, int64_t run_id, const analysis_unserved *u,
                                   unserved_run *run)
 {

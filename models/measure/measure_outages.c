@@ -330,8 +330,8 @@ static void begin_outage(model_measure *m, uint32_t node, outage *o, uint32_t fa
     count_hit(m->failures, node, failure);
 }
 
-/* Marks a node that lost its service without a failure. Later failures count it neither as bound
- * nor as hit. */
+/* Marks a node that has lost its service although no agent has failed. A later failure does not
+ * count this node in nodes_bound or nodes_hit. */
 static void strand(model_measure *m, uint32_t node)
 {
     node_failures *n = &m->failures->nodes[node];
