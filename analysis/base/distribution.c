@@ -24,7 +24,8 @@ typedef struct rank_sums {
     GArray *loads;                          /* double, one for each sliding window */
     double seconds;                         /* time in which enough agents served to fill it */
     double window_seconds;                  /* length of the windows in which it was filled */
-    bool overloaded;                        /* see analysis_rank */
+    double period_seconds;                  /* the part of `seconds` that lies in the period */
+    double overloaded_seconds;              /* the part of `period_seconds` with overload */
 } rank_sums;
 
 typedef struct collector {
@@ -331,14 +332,15 @@ static bool add_windows(collector *c, const GPtrArray *agents, double warm_up_s)
     return true;
 }
 
-/* Marks the k-th rank of a pool as overloaded if k of its agents were overloaded at once. No agent
- * may enter or leave service between from_s and to_s. */
-static void mark_overloads(collector *c, analysis_results *r, int64_t run_id,
-                           const GPtrArray *agents, double from_s, double to_s)
+/* Adds to the k-th rank of each pool the time in which at least k of its agents were overloaded at
+ * once. No agent may enter or leave service between from_s and to_s. */
+static void add_overloaded_time(collector *c, analysis_results *r, int64_t run_id,
+                                const GPtrArray *agents, double from_s, double to_s)
 {
     if (!analysis_has_table(r, "overload"))
         return;
     g_autofree guint *at_once = g_new0(guint, c->d->pools->len + 1);
+    g_autofree double *since_s = g_new0(double, c->n + 1);      /* by rank */
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
         "WITH o AS (SELECT * FROM overload WHERE run_id = ?1 AND ended_ns > max(began_ns, %.0f)"
         " AND began_ns < %.0f) SELECT node_id, began_ns, 1 FROM o"
@@ -349,10 +351,15 @@ static void mark_overloads(collector *c, analysis_results *r, int64_t run_id,
             const guint pool = c->agents[i].pool;
             if (a->id != sqlite3_column_int64(s, 0) || !analysis_agent_serves(a, from_s, to_s))
                 continue;
-            if (!sqlite3_column_int(s, 2))
-                at_once[pool]--;
-            else if (c->first_rank[pool] + at_once[pool]++ < c->first_rank[pool + 1])
-                c->ranks[c->first_rank[pool] + at_once[pool] - 1].overloaded = true;
+            const double t_s = CLAMP(sqlite3_column_double(s, 1) / 1e9, from_s, to_s);
+            const bool begins = sqlite3_column_int(s, 2);
+            const guint rank = c->first_rank[pool] + (begins ? at_once[pool]++ : --at_once[pool]);
+            if (rank >= c->first_rank[pool + 1])
+                continue;       /* Only a damaged file has overlapping periods of one agent. */
+            if (begins)
+                since_s[rank] = t_s;
+            else
+                c->ranks[rank].overloaded_seconds += t_s - since_s[rank];
         }
 }
 
@@ -379,8 +386,12 @@ static void add_service(collector *c, analysis_results *r, int64_t run_id, const
             c->d->absent = g_intern_string(a->name);
         }
         if (c->period == ANALYSIS_WHOLE_TIME ||
-            (c->period == ANALYSIS_ALL_SERVE ? complete && !drains : !complete))
-            mark_overloads(c, r, run_id, agents, from_s, to_s);
+            (c->period == ANALYSIS_ALL_SERVE ? complete && !drains : !complete)) {
+            for (guint pool = 0; pool < c->d->pools->len; pool++)
+                for (guint k = 0; k < serving[pool]; k++)
+                    c->ranks[c->first_rank[pool] + k].period_seconds += to_s - from_s;
+            add_overloaded_time(c, r, run_id, agents, from_s, to_s);
+        }
         c->d->has_left |= !complete && (was_complete || to_s >= end_s);
         was_complete |= complete;
         c->d->incomplete += complete ? 0 : to_s - from_s;
@@ -479,8 +490,9 @@ static analysis_rank finish_rank(const collector *c, rank_sums *sums)
     g_array_sort(sums->loads, lowest_first);
     analysis_rank rank = {.low = percentile_of(sums->loads, 5),
                           .high = percentile_of(sums->loads, 95),
-                          .in_service = seconds > 0 ? filled_s / seconds : 0,
-                          .overloaded = sums->overloaded};
+                          .in_service = seconds > 0 ? filled_s / seconds : 0};
+    if (sums->period_seconds > 0)
+        rank.overloaded = sums->overloaded_seconds / sums->period_seconds;
     if (rank.in_service > 1 - 1e-9)     /* the two sums differ by rounding */
         rank.in_service = 1;
     for (int q = 0; q < ANALYSIS_N_RANKED; q++)

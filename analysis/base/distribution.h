@@ -44,9 +44,9 @@ typedef struct analysis_rank {
      * agent enters or leaves service are skipped, except for those that make up the mean. */
     double low, high;
     double in_service;          /* share of the period in which an agent filled this rank */
-    /* True for the k-th rank if some run had at least k agents of the pool overloaded at once in
-     * this period. */
-    bool overloaded;
+    /* For the k-th rank, the share of its time in service during this period in which at least k
+     * agents of the pool were overloaded at once. It is 0 if the runs did not record overload. */
+    double overloaded;
 } analysis_rank;
 
 /* Interchangeable agents. */

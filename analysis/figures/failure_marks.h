@@ -1,4 +1,4 @@
-/* Vertical lines at the start and the end of failures, for figures over time.
+/* Vertical lines at the start and the end of failures and attacks, for figures over time.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -11,5 +11,8 @@
 
 /* What the runs shown have: "failure", "drain", or "failure or drain". */
 const char *analysis_plot_failure_word(analysis_plot *plot);
-/* Draws the lines of a run in the following panels, in place of all earlier arrows. */
+/* Draws the lines of a run in the following panels, in place of those of the previous run. */
 void analysis_plot_mark_failures(analysis_plot *plot, int64_t run_id);
+/* Does the same for the attacks between from_s and to_s. The label of the time axis explains these
+ * lines, and the caption names each attack. */
+void analysis_plot_mark_attacks(analysis_plot *plot, int64_t run_id, double from_s, double to_s);

@@ -32,7 +32,7 @@ typedef struct load_figure {
     bool absences;              /* a panel has bars for the time in which some agent is absent */
     bool unserved;              /* a heading gives the traffic that found no agent */
     bool partly;                /* a rank is filled during only a part of its period */
-    bool at_times;              /* some bar is overloaded at times */
+    bool overloads;             /* the runs measured overload for some bar */
     analysis_scale scale;       /* the unit of the y axis, unless it is relative */
     double top;                 /* end of the y axis */
     double cut;                 /* the highest whisker in percent, if it exceeds `top`; or 0 */
@@ -40,6 +40,7 @@ typedef struct load_figure {
     guint n, columns;
     int width, height;          /* of each panel, in pixels */
     int heading;                /* height of the tallest heading, in pixels */
+    int shares;                 /* the part of `heading` for the shares of time in overload, or 0 */
     int upright;                /* length of labels that must be rotated to fit, or 0 */
 } load_figure;
 

@@ -258,7 +258,7 @@ static void put_lanes_legend(analysis_plot *p, const char *runs)
     const char *styles[3] = {"lines lw 9 " AREA};
     int n = 1;
     if (analysis_time_peak(p, runs) > 0) {
-        labels[n] = (char *)"measured peak";
+        labels[n] = (char *)"peak, also between samples";
         styles[n++] = PEAK;
     }
     if (analysis_plot_has_overflows(p, runs)) {

@@ -81,6 +81,7 @@ typedef struct followed_node {
     bool released;              /* that agent has handed it over */
     bool drains;                /* that agent has begun a shutdown, and has not returned */
     bool contested;             /* its packets may go to other agents, too */
+    bool unconfirmed;           /* see mark_unconfirmed */
     int outages;                /* those in progress, which rule out PERHAPS_SERVED */
     int interruptions;          /* measured outages in progress, which rule out any stay */
 } followed_node;
@@ -164,7 +165,8 @@ char *analysis_quoted_names(const GPtrArray *names)
 
 static void enter_state(followed_node *n, double t_s, service_state state)
 {
-    const analysis_stay stay = {n->since_s, t_s, n->agent, n->state == SERVED && !n->contested};
+    const analysis_stay stay = {n->since_s, t_s, n->agent,
+                                n->state == SERVED && !n->contested && !n->unconfirmed};
     const bool drawn = n->state == SERVED || (n->state == PERHAPS_SERVED && n->outages == 0 &&
                                               t_s - n->since_s > ROUND_TRIP_S);
     if (drawn && n->interruptions == 0 && n->agent && t_s > n->since_s)
@@ -226,6 +228,23 @@ static void apply_mark(followed_node *n, double t_s, mark what, const char *agen
     remember_mark(n, what, own);
 }
 
+/* An agent can hold a binding for a node that never receives the Binding Acknowledgement. The
+ * history then has a period of service, although the node counts as never served. The stays of
+ * such a node are therefore uncertain. Only a run that has recorded events can tell. */
+static void mark_unconfirmed(analysis_results *r, int64_t run_id, const char *names,
+                             GHashTable *by_name)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
+        "SELECT name FROM node WHERE run_id = ?1 AND name IN (%s)"
+        " AND EXISTS (SELECT 1 FROM event WHERE run_id = ?1) AND node_id NOT IN"
+        " (SELECT mn_id FROM event WHERE run_id = ?1 AND kind = 'registered')", names);
+    while (analysis_row(r, s)) {
+        followed_node *n = g_hash_table_lookup(by_name, sqlite3_column_text(s, 0));
+        if (n)
+            n->unconfirmed = true;
+    }
+}
+
 GPtrArray *analysis_stays(analysis_results *r, int64_t run_id, const GPtrArray *nodes)
 {
     const bool history = analysis_has_history(r, run_id);
@@ -241,6 +260,8 @@ GPtrArray *analysis_stays(analysis_results *r, int64_t run_id, const GPtrArray *
         g_hash_table_insert(by_name, nodes->pdata[i], &followed[i]);
     }
     g_autofree char *names = analysis_quoted_names(nodes);
+    if (history)
+        mark_unconfirmed(r, run_id, names, by_name);
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, MARKS, names,
                                                analysis_all_outages_sql(r),
                                                history ? FROM_HISTORY : FROM_EVENTS,

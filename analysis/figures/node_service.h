@@ -9,7 +9,8 @@ typedef struct analysis_stay {
     double from_s, to_s;
     const char *agent;          /* interned */
     /* False: this was the node's last known agent, but the run does not tell whether it served the
-     * node. That happens only without [record] node-history. */
+     * node. With [record] node-history, that happens only if several agents claim the node, or if
+     * it never completed a registration. */
     bool known;
 } analysis_stay;
 

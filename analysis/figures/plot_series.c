@@ -112,8 +112,28 @@ static void tell_omitted_points(analysis_plot *p, const GPtrArray *points, GPtrA
                        shown->len, points->len, names->str);
 }
 
-/* Whole points, evenly spread from the first to the last, of which the worst point replaces the
- * nearest. swept: the policies that have several. */
+/* The text of a point without its first key, which is the key with the most values. */
+static const char *other_keys_of(const char *point)
+{
+    const char *rest = *point ? strstr(point + 1, ", ") : NULL;
+    return rest ? rest : "";
+}
+
+/* Returns the points that differ from the worst one only in the first key, or all points if no
+ * other does. If the points shown differed in two keys at once, a reader could not tell which of
+ * the keys causes a difference. */
+static GPtrArray *points_along_one_key(const GArray *all, GPtrArray *points)
+{
+    const char *fixed = other_keys_of(points->pdata[worst_point(all, points)]);
+    g_autoptr(GPtrArray) along = g_ptr_array_new();
+    ANALYSIS_EACH(char, point, points)
+        if (strcmp(other_keys_of(point), fixed) == 0)
+            g_ptr_array_add(along, point);
+    return g_ptr_array_ref(along->len > 1 ? along : points);
+}
+
+/* Whole points along one key, evenly spread from the first to the last, of which the worst point
+ * replaces the nearest. swept: the policies that have several. */
 static GPtrArray *select_points(analysis_plot *p, const GArray *all, GPtrArray *swept, guint most)
 {
     g_autoptr(GHashTable) known = g_hash_table_new(g_str_hash, g_str_equal);
@@ -123,14 +143,16 @@ static GPtrArray *select_points(analysis_plot *p, const GArray *all, GPtrArray *
             g_ptr_array_add(points, (gpointer)s->point);
     if (points->len <= most)
         return g_steal_pointer(&points);
-    const guint worst = worst_point(all, points), last = points->len - 1;
+    g_autoptr(GPtrArray) along = points_along_one_key(all, points);
+    most = MIN(most, along->len);
+    const guint worst = worst_point(all, along), last = along->len - 1;
     guint nearest = (worst * (most - 1) + last / 2) / last;
     if (most > 2 && worst > 0 && worst < last)      /* keep both ends */
         nearest = CLAMP(nearest, 1, most - 2);
     GPtrArray *shown = g_ptr_array_new();
     for (guint i = 0; i < most; i++) {
         const guint evenly = (i * last + (most - 1) / 2) / (most - 1);
-        g_ptr_array_add(shown, points->pdata[i == nearest ? worst : evenly]);
+        g_ptr_array_add(shown, along->pdata[i == nearest ? worst : evenly]);
     }
     tell_omitted_points(p, points, shown);
     return shown;
@@ -261,13 +283,17 @@ static void tell_replications(analysis_plot *p, const GArray *chosen)
         return;
     const analysis_typical *first = &g_array_index(chosen, analysis_typical, 0);
     g_autoptr(GString) list = g_string_new(NULL);
-    ANALYSIS_EACH_IN(const analysis_typical, t, chosen)
-        g_string_append_printf(list, "%s%" G_GINT64_FORMAT, t > first ? ", " : "", t->replication);
-    if (chosen->len == 1)
-        analysis_plot_note(p, "Replication %s is shown, %s; --runs selects another", list->str,
-                           analysis_typical_words(first));
+    bool is_same = true;
+    ANALYSIS_EACH_IN(const analysis_typical, t, chosen) {
+        g_string_append_printf(list, "%s#%" G_GINT64_FORMAT, t > first ? ", " : "", t->replication);
+        is_same = is_same && t->replication == first->replication;
+    }
+    if (is_same)
+        analysis_plot_note(p, "Replication %" G_GINT64_FORMAT " is shown%s%s; --runs selects "
+                              "another", first->replication, chosen->len > 1 ? " " : ", ",
+                           chosen->len > 1 ? "at each point" : analysis_typical_words(first));
     else
-        analysis_plot_note(p, "Each point shows one replication (numbers %s); --runs selects "
+        analysis_plot_note(p, "The points show replications %s, in this order; --runs selects "
                               "others", list->str);
 }
 

@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/clock.h"
 #include "analysis/base/format.h"
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
@@ -330,9 +331,10 @@ static void cover_unrecorded(analysis_plot *p, const analysis_unserved *u, doubl
 static void put_loss_lane(analysis_plot *p, const analysis_unserved *u, guint g)
 {
     const char *heading = analysis_print(
-        "packets lost per second%s: up to %s (mean traffic: %s packets/s%s)",
+        "packets lost per second%s: up to %s (mean traffic since %s: %s packets/s%s)",
         u->runs[g].loss_from_s > u->from_s ? ", where recorded" : "",
         analysis_format_count(u->runs[g].loss.most),
+        analysis_time_text(analysis_clock_of(p->results, p->ids), u->runs[g].loss_from_s, -1),
         analysis_format_count(ceil(u->runs[g].mean_packets)),
         u->runs[g].has_downloads ? "; stalled downloads send few" : "");
     begin_unserved_lane(p, u, heading, ceil(u->loss_top), g + 1 == p->shown);
