@@ -6,7 +6,9 @@
 #include <math.h>
 
 #include "analysis/base/agent_limit.h"
+#include "analysis/base/attacks.h"
 #include "analysis/base/decisions.h"
+#include "analysis/base/format.h"
 #include "analysis/explain/explain.h"
 #include "analysis/base/json.h"
 #include "analysis/base/losses.h"
@@ -78,6 +80,13 @@ static const struct {
                    " WHERE run_id = ?1 AND " ANALYSIS_REJECTED_AT_LIMIT " ORDER BY t_ns"},
     {"overloads", "SELECT node_id AS agent, began_ns / 1000000 AS began, ended_ns / 1000000 AS"
                   " ended, round(peak_load, 3) AS peak FROM overload WHERE run_id = ?1"},
+    {"links", "SELECT CASE name WHEN 'home_link_load' THEN 'the busiest port of the home link'"
+              "  WHEN 'access_load' THEN 'the busiest access link'"
+              "  WHEN 'correspondent_load' THEN 'the busiest link of a correspondent'"
+              "  ELSE 'the backhaul of site ' || substr(name, instr(name, '@') + 1) END AS name,"
+              " round(value, 3) AS peak FROM metric WHERE run_id = ?1 AND value > 0"
+              " AND (name GLOB 'backhaul_load@*' OR name IN ('home_link_load', 'access_load',"
+              "  'correspondent_load')) ORDER BY value DESC, 1"},
     {"outages", "SELECT mn_id AS node, direction, began_ns / 1000000 AS began,"
                 " ended_ns / 1000000 AS ended, censored FROM outage WHERE run_id = ?1"
                 " ORDER BY began_ns"},
@@ -164,6 +173,26 @@ static void put_page_agent(analysis_results *r, int64_t run_id, const analysis_a
     g_string_append_c(out, '}');
 }
 
+/* An attack that lasts to the end of the run has `ended` null, as such a failure has. */
+static void put_page_attacks(analysis_results *r, int64_t run_id, GString *out)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query_attacks(r, run_id, 0, INFINITY);
+    const char *comma = "";
+    g_string_append(out, ",\"attacks\":[");
+    while (analysis_row(r, s)) {
+        if (analysis_attack_is_honest(s))
+            continue;
+        const double to_s = sqlite3_column_double(s, ANALYSIS_ATTACK_TO_S);
+        g_string_append_printf(out, "%s{\"began\":%.0f,\"ended\":%s,\"words\":", comma,
+                               1000 * sqlite3_column_double(s, ANALYSIS_ATTACK_FROM_S),
+                               isinf(to_s) ? "null" : analysis_print("%.0f", 1000 * to_s));
+        analysis_json_string(out, analysis_attack_name(s));
+        g_string_append_c(out, '}');
+        comma = ",";
+    }
+    g_string_append_c(out, ']');
+}
+
 /* The query returns codes, such as causes. Write a member for each that `words` can explain. */
 static void put_words(analysis_results *r, int64_t run_id, const char *sql,
                       const char *(*words)(const char *), GString *out)
@@ -207,6 +236,7 @@ void analysis_watch_run(analysis_results *r, int64_t run_id, GString *out)
         g_string_append_printf(out, ",\"%s\":", tables[i].name);
         put_page_table(r, run_id, tables[i].sql, out);
     }
+    put_page_attacks(r, run_id, out);
     g_autofree char *rejected = analysis_rejected_periods_sql(r, run_id);
     g_string_append(out, ",\"rejected\":");
     put_page_table(r, run_id, rejected, out);

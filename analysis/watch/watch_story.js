@@ -207,10 +207,24 @@ function classes(run) {
     return rows.length ? [element('h3', {}, 'Node classes, after the warm-up'), element('table', {}, head, ...rows)] : [];
 }
 
+/* "40.0 s binding-flood attack (aimed at ha1), until 60.0 s" */
+function attackItem(data, {began, ended, words}) {
+    return [atTime(data, began), ' ' + words, ...(ended === null || ended > data.end ? [] : [', until ', atTime(data, ended)])];
+}
+
+/* The pictures show only the loads and queues of agents, so a full link would cause losses without a visible reason.
+ * This list gives the measured peak load of the busiest links that have a `rate`. */
+function linkLoads(run) {
+    const most = 4, items = run.links.name.map((name, i) => `${name}: ${Math.round(run.links.peak[i] * 100)} %`);
+    return listUnder('Peak load of links (over 10 s, one way; not shown in the pictures)',
+                     items.length > most ? [...items.slice(0, most), `and ${items.length - most} with a lower load`] : items);
+}
+
 /* Lists notable times, and the nodes with the worst service, optionally of one class. The warm-up is excluded, because
  * all nodes register then. */
 function highlights(data, run, ofClass) {
     const items = run.failures.began.map((_, i) => failure(data, run, i)), sums = new Map();
+    items.push(...run.attacks.map(attack => attackItem(data, attack)));
     const times = run.agents[0]?.t ?? [], first = countUpTo(times, run.warm_up);
     let most = first;
     for (let i = first; i < times.length; i++)
@@ -233,7 +247,8 @@ function highlights(data, run, ofClass) {
     const measured = i => run.downloads.began[i] >= run.warm_up && counts(run.downloads.node[i]);
     const slow = slowestDownloads(run, null).filter(measured).slice(0, 5).map(i =>
         [chooser('node', run.nodes.name[run.nodeOf.get(run.downloads.node[i])]), ': ', ...download(data, run, i)]);
-    return [list(items), ...classes(run), ...(slow.length ? [element('h3', {}, 'Slowest ' + run.transfers), list(slow)] : []),
+    return [list(items), ...linkLoads(run), ...classes(run),
+            ...(slow.length ? [element('h3', {}, 'Slowest ' + run.transfers), list(slow)] : []),
             ...(losers.length ? [element('h3', {}, 'Nodes with the most loss after the warm-up'), list(losers)] : [])];
 }
 
