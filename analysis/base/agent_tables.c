@@ -243,8 +243,8 @@ static double common_absence(const agent_view *v)
 }
 
 /* Adds the rows about all agents together, including the agents that the table omits. To save room,
- * the short form (`brief`) omits the time of overload if any agent was absent. It has a row for the
- * time of absence only if that differs between the policies; otherwise the heading gives it. */
+ * the short form (`brief`) omits the time of overload if there was none. It has a row for the time
+ * of absence only if that differs between the policies; otherwise the heading gives it. */
 static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
 {
     g_autofree double *overloaded = g_new(double, v->n), *incomplete = g_new(double, v->n);
@@ -261,7 +261,7 @@ static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
     }
     ANALYSIS_EACH(const agent_line, line, v->lines)
         limits = limits || line->limited;
-    if (brief ? any_overloaded && !has_absences(v) : limits && measured)
+    if (brief ? any_overloaded : limits && measured)
         add_time_row(rows, "time any is overloaded", false, overloaded, v->n);
     if (has_absences(v) && (!brief || isnan(common_absence(v))))
         add_time_row(rows, "time any is out of service", false, incomplete, v->n);

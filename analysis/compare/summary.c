@@ -34,13 +34,15 @@ typedef struct row {
     bool always;            /* show the row even if all values are 0 */
 } row;
 
-/* The rows of the short form. */
+/* The rows of the short form. Links have a load only if they have a `rate`. Their rows are included
+ * because a full link causes loss and delay that no row about the agents explains. */
 static const row brief_rows[] = {
     {"download_time_mean", false}, {"download_time_p99", false}, {"downloads_unfinished", false},
     {"loss_ratio", true}, {"never_served_nodes", false}, {"failure_outage_mean", false},
     {"delay_mean", true}, {"delay_p99", true}, {"peak_queue_packets", true},
-    {"overloaded_seconds", true}, {"jain_load", true}, {"moves", true}, {"warm_up_moves", false},
-    {"moves_failed", false},
+    {"overloaded_seconds", true}, {"backhaul_load", false}, {"home_link_load", false},
+    {"access_load", false}, {"correspondent_load", false}, {"jain_load", true}, {"moves", true},
+    {"warm_up_moves", false}, {"moves_failed", false},
 };
 
 /* For runs with downloads. */
@@ -183,6 +185,9 @@ static const char *marked_cell_text(const table *t, const analysis_runs *runs,
 
 static const char *row_label_of(const table *t, const analysis_metric_row *m)
 {
+    /* Links have queues too, and the short form has no table that shows whose queue this is. */
+    if (t->style->brief && strcmp(m->name, "peak_queue_packets") == 0)
+        return "peak agent queue, packets";
     /* Scripts expect these shorter labels. A heading or a remark supplies what they lack. */
     static const char *const released[][2] = {{"settling_time", "settling time"},
                                               {"return_share_time", "return to 80 % load"},
@@ -537,6 +542,11 @@ static void put_deviation(const GPtrArray *groups, const analysis_style *style, 
     g_string_append(out, most > 1 && !style->brief ? "\n" : "");
 }
 
+static int summary_column_width(guint n_columns)
+{
+    return MIN(MAX_COLUMN, (WIDTH - LABEL) / (int)n_columns);
+}
+
 /* Calls `put` for as many columns at a time as fit the width. */
 static void put_in_parts(const table *whole, void (*put)(table *t))
 {
@@ -544,7 +554,7 @@ static void put_in_parts(const table *whole, void (*put)(table *t))
         const guint n = MIN(FITTING, whole->n - i);
         g_autofree char *ids = join_ids(whole->columns + i, n);
         table t = {.results = whole->results, .style = whole->style, .columns = whole->columns + i,
-                   .n = n, .width = MIN(MAX_COLUMN, (WIDTH - LABEL) / (int)n), .ids = ids,
+                   .n = n, .width = summary_column_width(n), .ids = ids,
                    .is_sample = analysis_scale_of(whole->results, ids) > 1, .out = whole->out};
         g_string_append(t.out, i ? "\n" : "");
         put(&t);
@@ -599,9 +609,26 @@ static void put_brief_columns(table *t)
     put_brief_agents(t);
 }
 
+/* A cell that is wider than its column would push the rest of its row under the wrong policies. */
+static bool fits_columns(const table *t)
+{
+    if (t->n > FITTING)
+        return false;
+    for (size_t k = 0; k < G_N_ELEMENTS(brief_rows); k++) {
+        const analysis_metric_row *m = analysis_metric_row_find(brief_rows[k].metric);
+        for (guint i = 0; i < t->n; i++) {
+            const analysis_sample value = analysis_metric(t->results, t->columns[i], m->name);
+            const char *cell = marked_cell_text(t, t->columns[i], m, &value);
+            if (g_utf8_strlen(cell, -1) >= summary_column_width(t->n))
+                return false;
+        }
+    }
+    return true;
+}
+
 static void put_brief_tables(table *whole)
 {
-    if (whole->n > FITTING)
+    if (whole->n > 1 && !fits_columns(whole))
         put_policies_as_rows(whole);
     else
         put_in_parts(whole, put_brief_columns);
