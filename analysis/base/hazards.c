@@ -10,8 +10,8 @@ GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
     return analysis_texts(r,
         "WITH used AS MATERIALIZED (SELECT run_id, policy, substr(" ANALYSIS_POINT ", 3) AS point"
         "  FROM run WHERE run_id IN (%s)),"
-        " noted AS MATERIALIZED (SELECT text, policy, point FROM note JOIN used USING (run_id)"
-        "  WHERE " ANALYSIS_IS_HAZARD "),"
+        " noted AS MATERIALIZED (SELECT text, policy, point FROM " ANALYSIS_UNIFIED_NOTES
+        "  JOIN used USING (run_id) WHERE " ANALYSIS_IS_HAZARD "),"
         " places AS (SELECT text, count(*) AS points, group_concat(point, '; ') AS names,"
         "  min(point) = '' AS is_unnamed"
         "  FROM (SELECT DISTINCT text, point FROM noted) GROUP BY text),"
@@ -25,6 +25,6 @@ GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
         "   iif(places.points = whole.points OR is_unnamed OR places.points > %d, '',"
         "    ' (at ' || places.names || ')')))"
         "  || ', ' || text"
-        " FROM policies p JOIN places USING (text), whole ORDER BY text", ids,
+        " FROM policies p JOIN places USING (text), whole ORDER BY text", ids, ids,
         ANALYSIS_MOST_NAMED_POINTS);
 }

@@ -25,6 +25,19 @@
     " OR text GLOB 'most lost packets*' OR text GLOB 'the queue of a master*'"              \
     " OR text GLOB 'the policy takes capacities*' OR text GLOB 'packet gaps are rounded*')"
 
+/* SQL: table `note` for the runs %s, with the rowid as `at`, and with one wording for each hazard.
+ * The first sentence of a hazard is its finding. The advice after it may depend on the policy or on
+ * the point of a sweep, and the same finding would then be listed several times. The longest advice
+ * stands for all, because it is the most cautious, such as the longest warm-up. If the wordings
+ * differ, a second remedy after "; or " is removed, since it suits only some policies. */
+#define ANALYSIS_UNIFIED_NOTES                                                                  \
+    "(SELECT run_id, at, iif(varies, substr(longest, 1, instr(longest || '; or ', '; or ') - 1)," \
+    "  text) AS text FROM (SELECT run_id, rowid AS at, text,"                                   \
+    "  min(text) OVER same <> max(text) OVER same AS varies,"                                   \
+    "  first_value(text) OVER (same ORDER BY length(text) DESC, text DESC) AS longest"          \
+    "  FROM note WHERE run_id IN (%s) WINDOW same AS (PARTITION BY"                             \
+    "  iif(" ANALYSIS_IS_HAZARD ", substr(text, 1, instr(text || '. ', '. ') - 1), text))))"
+
 enum { ANALYSIS_MOST_NAMED_POINTS = 3 };    /* of a sweep, in a note on some of its runs */
 
 /* The hazards of these runs ("1, 2"). Each begins with the runs that have it: "under fair, " if all

@@ -11,19 +11,33 @@ bool analysis_note_is_of_selection(const char *note)
     return g_regex_match_simple("^(excluded: runs? [0-9]|run [0-9]+ )", note, G_REGEX_RAW, 0);
 }
 
-/* The sentences of a text that are no advice, each without its full stop. */
+/* Returns what a sentence states, without the parts that address the user. g_free.
+ *
+ * Advice is a clause that opens with an imperative, with the purpose or condition of one ("To ...",
+ * "If ..."), or with a command or table to consult. It begins a sentence, or follows a colon or a
+ * semicolon, and it lasts to the end of the sentence. A note itself begins in lower case, and
+ * always with its finding. A bracket such as "(name = hybrid of [policy])" only tells the user
+ * which key to edit. */
+static char *finding_of(const char *sentence)
+{
+    static const char for_user[] =
+        "(?:^(?![a-z])|[:;] )(?i:to|for|if|unless|set|run|use|see|try|give|raise|lower|lengthen"
+        "|change|compare|repeat|remove|spread|divide|correct|table|`mip6sim|`compare) .*"
+        "| \\([^()]* of \\[[^()]*\\]\\)";
+    g_auto(GStrv) parts = g_regex_split_simple(for_user, sentence,
+                                               G_REGEX_RAW | G_REGEX_DOTALL, 0);
+    return g_strjoinv("", parts);
+}
+
+/* The findings in the sentences of a text, each without its full stop. */
 static GPtrArray *statements_of(const char *text)
 {
-    static const char advice[] =
-        "^(To|For|Set|Run|Use|See|Try|Give|Raise|Lower|Lengthen|Change|Compare|Repeat|Unless) ";
     GPtrArray *statements = g_ptr_array_new_with_free_func(g_free);
-    g_auto(GStrv) sentences = g_regex_split_simple("\\.( (?=[A-Z])|$)", text, G_REGEX_RAW, 0);
+    g_auto(GStrv) sentences = g_regex_split_simple("\\.(?: (?=[A-Z`])|$)", text, G_REGEX_RAW, 0);
     for (char **s = sentences; *s; s++) {
-        char *command = strstr(*s, "; `mip6sim ");      /* a clause of advice */
-        if (command)
-            *command = '\0';
-        if (**s && **s != ' ' && !g_regex_match_simple(advice, *s, G_REGEX_RAW, 0))
-            g_ptr_array_add(statements, g_strdup(*s));
+        g_autofree char *finding = finding_of(*s);
+        if (*finding)
+            g_ptr_array_add(statements, g_steal_pointer(&finding));
     }
     return statements;
 }

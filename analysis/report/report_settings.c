@@ -278,20 +278,42 @@ static bool is_of_absent_system(const analysis_page *page, const setting *s, con
 
 /* If only_changed is true, keys whose defaults are unknown are omitted, such as those of a policy
  * from a file. */
+static GPtrArray *own_settings_of(const analysis_page *page, const char *policy, guint n_policies,
+                                  bool only_changed)
+{
+    GPtrArray *own = g_ptr_array_new();
+    ANALYSIS_EACH(setting, s, page->settings)
+        if (is_own_setting(s, n_policies) && g_ptr_array_find(s->policies, policy, NULL) &&
+            (s->has_default || !only_changed) && !is_of_absent_system(page, s, policy))
+            g_ptr_array_add(own, s);
+    return own;
+}
+
+/* Policies with the same settings share a sentence. */
 static void put_own_settings(analysis_page *page, bool only_changed)
 {
-    g_autoptr(GPtrArray) policies = policies_with(page, NULL);
-    ANALYSIS_EACH(const char, policy, policies) {
-        g_autoptr(GPtrArray) own = g_ptr_array_new();
-        ANALYSIS_EACH(setting, s, page->settings)
-            if (is_own_setting(s, policies->len) && g_ptr_array_find(s->policies, policy, NULL) &&
-                (s->has_default || !only_changed) && !is_of_absent_system(page, s, policy))
-                g_ptr_array_add(own, s);
-        if (own->len == 0)
-            continue;
-        analysis_page_put(page, "The policy %s ran with ", policy);
-        put_setting_list(page, own);
-        analysis_page_put(page, ". ");
+    g_autoptr(GPtrArray) left = policies_with(page, NULL);
+    const guint n = left->len;
+    while (left->len > 0) {
+        g_autoptr(GPtrArray) own = own_settings_of(page, left->pdata[0], n, only_changed);
+        g_autoptr(GPtrArray) alike = g_ptr_array_new();
+        ANALYSIS_EACH(char, policy, left) {
+            g_autoptr(GPtrArray) its = own_settings_of(page, policy, n, only_changed);
+            if (its->len == own->len &&
+                (own->len == 0 || memcmp(its->pdata, own->pdata, own->len * sizeof(void *)) == 0))
+                g_ptr_array_add(alike, policy);
+        }
+        if (own->len > 0) {
+            analysis_page_put(page, "The polic%s ", alike->len > 1 ? "ies" : "y");
+            for (guint i = 0; i < alike->len; i++)
+                analysis_page_put(page, "%s%s", list_separator(i, alike->len),
+                                  (const char *)alike->pdata[i]);
+            analysis_page_put(page, " ran with ");
+            put_setting_list(page, own);
+            analysis_page_put(page, ". ");
+        }
+        ANALYSIS_EACH(char, policy, alike)
+            g_ptr_array_remove(left, policy);
     }
 }
 
