@@ -3,7 +3,9 @@
 #include "analysis/base/setting.h"
 
 #include <glib.h>
+#include <string.h>
 
+#include "analysis/base/format.h"
 #include "analysis/base/quantity.h"
 
 /* A unit test compares this table with the help texts of all keys. */
@@ -46,6 +48,15 @@ const char *analysis_setting_text(const char *key, const char *value)
 {
     const char *word = setting_word(key, value);
     return word ? word : value;
+}
+
+const char *analysis_setting_phrase(const char *key, const char *text)
+{
+    double number;
+    const char *unit, *dot = strrchr(key, '.');
+    if (analysis_quantity(text, &number, &unit) && *unit)
+        return text;
+    return analysis_print("%s = %s", dot ? dot + 1 : key, text);
 }
 
 bool analysis_setting_quantity(const char *key, const char *value, double *number,

@@ -8,6 +8,10 @@
 
 /* The word that this value of the key stands for, or else the value itself. */
 const char *analysis_setting_text(const char *key, const char *value);
+/* Names a value of a swept key in a sentence, after "at". A value with a unit, such as "80 %", is
+ * returned as it is. A word or a plain number would mean nothing alone, so it gets the key's name:
+ * "max-bindings = 35". Do not free the text. */
+const char *analysis_setting_phrase(const char *key, const char *text);
 /* Like analysis_quantity, but false for a value that stands for a word. */
 bool analysis_setting_quantity(const char *key, const char *value, double *number,
                                const char **unit);
