@@ -31,6 +31,19 @@ static void add_overloads(analysis_results *r, int64_t run_id, const analysis_ag
                                      "traffic. " : "");
 }
 
+/* Append "ha3 joined at 150 s." if the agent joined late. If the explained interval lies before
+ * that time, its own account says so already. */
+static void add_late_join(analysis_results *r, int64_t run_id, const analysis_agent_story *story,
+                          GString *out)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, 0, story->self->name,
+        "SELECT t_ns / 1e9 FROM event WHERE run_id = ?1 AND kind = 'agent-joined' AND t_ns > 0"
+        " AND from_node_id = (SELECT node_id FROM node WHERE run_id = ?1 AND name = ?3)");
+    if (story->self->joins_s == 0 && analysis_row(r, s))
+        g_string_append_printf(out, "%s joined at %s. ", story->self->name,
+                               analysis_time_text(story->clock_s, sqlite3_column_double(s, 0), -1));
+}
+
 /* Append the failures and drains of the agent, except the one in the interval, which is explained
  * in detail. */
 static void add_other_failures(analysis_results *r, int64_t run_id,
@@ -115,6 +128,7 @@ char *analysis_agent_whole_run(analysis_results *r, int64_t run_id,
                                const analysis_agent_story *story)
 {
     GString *out = g_string_new(NULL);
+    add_late_join(r, run_id, story, out);
     add_overloads(r, run_id, story, out);
     add_rejections(r, run_id, story, out);
     add_other_failures(r, run_id, story, out);
