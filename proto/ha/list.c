@@ -349,6 +349,7 @@ static void update_entry(mip6_ha *ha, int i, const mip6_ra *ra, const reading *r
 {
     mip6_list_entry *e = &ha->list.entries[i];
     e->heard_ns = ha->now_ns;
+    mip6_ha_advertisement_heard(ha);
     e->preference = r->preference;
     e->expires_ns = ha->now_ns + r->lifetime_s * MIP6_SECOND_NS;
     if (ra->has_slla) {
@@ -366,6 +367,7 @@ static void renew_entry(mip6_ha *ha, mip6_list_entry *e)
 {
     int64_t later = ha->now_ns - e->heard_ns;
     e->heard_ns = ha->now_ns;
+    mip6_ha_advertisement_heard(ha);
     e->expires_ns += later;
     e->lladdr_until_ns += later;
     for (unsigned k = 0; k < e->n_addresses; k++)

@@ -29,3 +29,35 @@ Test(proto_ha_return, is_announced_although_nobody_said_that_the_node_was_away)
     cr_assert_eq(h_count(w, 0, MIP6_MSG_NA), 1, "once");
     h_free_world(w);
 }
+
+/* Node 1 has a binding. For 10 s, a peer's advertisements arrive or do not. Returns how often the
+ * agent announces the address when the node's next update has this sequence number. */
+static int announcements_after(bool is_isolated, uint16_t sequence)
+{
+    h_world *w = h_new(1, "static-dhaad", MIP6_PROFILE_SAFE);
+    w->config[0].dad = false;
+    h_boot(w);
+    h_report(w, 0, 9, 0, 0);
+    h_register(w, 0, 1, 1);
+    for (int s = 0; s < 10; s++) {
+        h_wait(w, H_S);
+        if (!is_isolated)
+            h_report(w, 0, 9, 0, 0);
+    }
+    h_report(w, 0, 9, 0, 0);
+    h_forget(w);
+    cr_assert_eq(h_register(w, 0, 1, sequence), 0);
+    const int count = (int)h_count(w, 0, MIP6_MSG_NA);
+    cr_assert(count == 0 || h_last(w, 0, MIP6_MSG_NA)->msg.u.nd.override);
+    h_register(w, 0, 1, (uint16_t)(sequence + 2));
+    cr_assert_eq((int)h_count(w, 0, MIP6_MSG_NA), count, "later updates change nothing");
+    h_free_world(w);
+    return count;
+}
+
+Test(proto_ha_return, is_announced_after_an_isolation)
+{
+    cr_assert_eq(announcements_after(true, 4), 1);
+    cr_assert_eq(announcements_after(true, 2), 0, "the node has registered nowhere else");
+    cr_assert_eq(announcements_after(false, 4), 0, "the agent would have heard of a move");
+}
