@@ -146,6 +146,15 @@ static char *binding_limit_rows(analysis_results *r, int64_t run_id)
     return g_string_free(rows, FALSE);
 }
 
+/* A reader would blame max-bindings for all rejections, so say if most had another cause. */
+static const char *other_rejections_words(analysis_results *r, int64_t run_id)
+{
+    const double share = analysis_number(r,
+        "SELECT avg(detail <> '130') FROM event WHERE run_id = %" G_GINT64_FORMAT
+        " AND kind = 'refused' AND t_ns >= %.0f", run_id, 1e9 * analysis_warm_up_s(r, run_id));
+    return share > 0.5 ? ", but most rejections had another cause" : "";
+}
+
 const char *analysis_plot_full_tables(analysis_plot *p, int64_t run_id)
 {
     /* The samples do not tell the bindings of an agent's VRRP groups apart. */
@@ -173,5 +182,5 @@ const char *analysis_plot_full_tables(analysis_plot *p, int64_t run_id)
         analysis_plot_warn(p, "Stale bindings, whose nodes have left or use another agent, are not "
                               "drawn but count towards max-bindings until they expire");
     }
-    return text;
+    return text ? analysis_print("%s%s", text, other_rejections_words(p->results, run_id)) : NULL;
 }

@@ -293,8 +293,8 @@ static void tell_replications(analysis_plot *p, const GArray *chosen)
                               "another", first->replication, chosen->len > 1 ? " " : ", ",
                            chosen->len > 1 ? "at each point" : analysis_typical_words(first));
     else
-        analysis_plot_note(p, "The points show replications %s, in this order; --runs selects "
-                              "others", list->str);
+        analysis_plot_warn(p, "The points show different replications (%s), so their traffic "
+                              "differs too; --runs selects others", list->str);
 }
 
 /* If one panel gave its loss and another did not, the latter would seem to have lost nothing. */
@@ -336,6 +336,31 @@ static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id, bool 
     p->labels[g] = (char *)analysis_print("%s%s", label, backlog);
 }
 
+/* Returns the run of group g that has this replication number, or 0 if there is none. */
+static int64_t run_of_replication(analysis_plot *p, guint g, int64_t replication)
+{
+    return (int64_t)analysis_number(p->results,
+        "SELECT max(run_id) FROM run WHERE run_id IN (%s) AND replication = %" G_GINT64_FORMAT,
+        analysis_plot_group(p, g)->ids, replication);
+}
+
+/* All points of a sweep show the typical replication of the first point, if they have it. Otherwise
+ * a difference between two replications would look like an effect of the swept key. */
+static analysis_typical replication_to_draw(analysis_plot *p, guint g, const GArray *chosen)
+{
+    const GArray *run_ids = analysis_plot_group(p, g)->run_ids;
+    const int64_t first_id = g_array_index(run_ids, int64_t, 0);
+    if (run_ids->len == 1)
+        return (analysis_typical){.run_id = first_id};
+    if (chosen->len > 0) {
+        analysis_typical same = g_array_index(chosen, analysis_typical, 0);
+        same.run_id = run_of_replication(p, g, same.replication);
+        if (same.run_id > 0)
+            return same;
+    }
+    return analysis_typical_of(p->results, p->subject->peers, first_id);
+}
+
 static void choose_replications(analysis_plot *p)
 {
     g_autoptr(GArray) chosen = g_array_new(FALSE, FALSE, sizeof(analysis_typical));
@@ -344,9 +369,7 @@ static void choose_replications(analysis_plot *p)
     for (guint g = 0; g < analysis_plot_shown(p); g++) {
         const GArray *run_ids = analysis_plot_group(p, g)->run_ids;
         const char *point = analysis_plot_series(p, g)->point;
-        analysis_typical t = {.run_id = g_array_index(run_ids, int64_t, 0)};
-        if (run_ids->len > 1)
-            t = analysis_typical_of(p->results, p->subject->peers, t.run_id);
+        const analysis_typical t = replication_to_draw(p, g, chosen);
         g_array_append_val(p->runs, t.run_id);
         if (run_ids->len > 1 && !has_text(points, point, NULL)) {
             g_ptr_array_add(points, (gpointer)point);
