@@ -27,9 +27,10 @@
 
 /* SQL: table `note` for the runs %s, with the rowid as `at`, and with one wording for each hazard.
  * The first sentence of a hazard is its finding. The advice after it may depend on the policy or on
- * the point of a sweep, and the same finding would then be listed several times. The longest advice
- * stands for all, because it is the most cautious, such as the longest warm-up. If the wordings
- * differ, a second remedy after "; or " is removed, since it suits only some policies. */
+ * the point of a sweep, and the same finding would then be listed several times. The longest text
+ * is kept, or the last in sort order among equally long ones, which selects the longest warm-up.
+ * If the wordings differ, a second remedy after "; or " is removed, since it suits only some
+ * policies. */
 #define ANALYSIS_UNIFIED_NOTES                                                                  \
     "(SELECT run_id, at, iif(varies, substr(longest, 1, instr(longest || '; or ', '; or ') - 1)," \
     "  text) AS text FROM (SELECT run_id, rowid AS at, text,"                                   \

@@ -53,10 +53,10 @@ const char *analysis_setting_text(const char *key, const char *value)
 const char *analysis_setting_phrase(const char *key, const char *text)
 {
     double number;
-    const char *unit, *dot = strrchr(key, '.');
+    const char *unit;
     if (analysis_quantity(text, &number, &unit) && *unit)
         return text;
-    return analysis_print("%s = %s", dot ? dot + 1 : key, text);
+    return analysis_print("%s = %s", key, text);
 }
 
 bool analysis_setting_quantity(const char *key, const char *value, double *number,

@@ -25,9 +25,10 @@ void mip6_ha_advertisement_heard(mip6_ha *ha)
     ha->silence.heard_ns = ha->now_ns;
 }
 
-bool mip6_ha_may_have_missed_move(const mip6_ha *ha, const mip6_binding *b, uint16_t sequence)
+bool mip6_ha_missed_registration(const mip6_ha *ha, const mip6_binding *b, uint16_t sequence)
 {
-    /* A node numbers its updates to all agents in one sequence, so a move leaves a gap. */
+    /* A node numbers its updates to all agents in one sequence, so a registration with another
+     * agent leaves a gap. */
     bool has_gap = (uint16_t)(sequence - b->sequence) > 1;
     int64_t updated_ns = b->timer.due_ns - mip6_ha_lifetime_ns(b);
     return has_gap && (is_link_silent(ha) || ha->silence.ended_ns > updated_ns);
