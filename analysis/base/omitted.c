@@ -218,14 +218,18 @@ static bool is_untimed(analysis_results *results, const char *run_ids,
            analysis_outages_are_untimed(results, &outages);
 }
 
-bool analysis_shows_bound(const analysis_accuracy *a)
+bool analysis_is_inexact(const analysis_accuracy *a)
 {
-    return a->lower_bound && !a->in_place_of_zero;
+    return a->lower_bound || a->coarse_s > 0;
 }
 
 const char *analysis_bound_words(const analysis_accuracy *a)
 {
-    return !analysis_shows_bound(a) ? "" : a->overshoot_s == 0 ? "at least " : "probably at least ";
+    if (!analysis_is_inexact(a) || a->in_place_of_zero)
+        return "";
+    if (!a->lower_bound)
+        return "roughly ";
+    return a->overshoot_s == 0 && a->coarse_s == 0 ? "at least " : "probably at least ";
 }
 
 analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *run_ids,
@@ -236,14 +240,14 @@ analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *ru
         return (analysis_accuracy){0};
     analysis_accuracy a = {.censored = is_censored(results, run_ids, row, means),
                            .coarse_s = analysis_coarse_resolution_s(results, run_ids, row->name)};
-    a.lower_bound = a.censored || a.coarse_s > 0 || is_untimed(results, run_ids, row);
+    a.lower_bound = a.censored || (a.coarse_s == 0 && is_untimed(results, run_ids, row));
     /* The mean omits failed reassignments, so a mean of 0 s is only a lower bound if any failed. */
     if (mean == 0 && strcmp(row->name, "outage_mean") == 0 &&
         is_censored(results, run_ids, analysis_metric_row_find("outage_max"), means))
         a.lower_bound = true;
     if (a.censored && analysis_is_estimated(row->name))
         a.overshoot_s = overshoot_of(results, run_ids, row);
-    if (!a.lower_bound)
+    if (!analysis_is_inexact(&a))
         a.unresolved_below_s = analysis_unresolved_below_s(results, run_ids, row, mean);
     /* "At least 0 s" says nothing, and "less than 3 s" suggests that there were outages. */
     if (mean == 0 && a.lower_bound && row->unit == ANALYSIS_SECONDS)
@@ -265,13 +269,19 @@ bool analysis_censoring_is_harmless(analysis_results *results, const char *run_i
     return false;
 }
 
-bool analysis_outages_give_lower_bound(analysis_results *results, const analysis_cases *outages)
+analysis_accuracy analysis_outages_accuracy(analysis_results *results,
+                                            const analysis_cases *outages)
 {
     const analysis_metric_row *row = analysis_metric_row_find("failure_outage_mean");
     const analysis_censoring c = analysis_censoring_of(results, outages);
     const double limit = tolerated_share(row);
-    return (c.censored > limit * c.all && censoring_bounds(results, outages, row, limit)) ||
-           analysis_outages_are_untimed(results, outages);
+    analysis_accuracy a = {
+        .censored = c.censored > limit * c.all && censoring_bounds(results, outages, row, limit),
+        .coarse_s = analysis_coarse_resolution_s(results, outages->run_ids, row->name)};
+    a.lower_bound = a.censored ||
+                    (a.coarse_s == 0 && analysis_outages_are_untimed(results, outages));
+    a.overshoot_s = a.censored ? analysis_overshoot_s(results, outages, 0) : 0;
+    return a;
 }
 
 typedef struct stored_runs {

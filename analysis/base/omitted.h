@@ -20,8 +20,11 @@ typedef struct analysis_accuracy {
     /* Many cases were still in progress when the runs ended. Cases that ended because their nodes
      * left count only if the longest cases are among them. */
     bool censored;
-    double coarse_s;            /* sparse traffic may hide this much of each outage; or 0 */
-    bool lower_bound;           /* one of the two above, or analysis_outages_are_untimed */
+    /* Sparse traffic times outages only to about this many seconds; or 0. The error has either
+     * sign, since an outage both begins and ends with the next packet that the node sends. */
+    double coarse_s;
+    /* The value is censored, or many outages count as 0 s although the others are timed well. */
+    bool lower_bound;
     /* A censored Kaplan-Meier estimate is no strict bound, and can be too high by this much. It is
      * 0 for other values, and NAN if the results do not have the single cases. */
     double overshoot_s;
@@ -38,8 +41,8 @@ analysis_accuracy analysis_runs_accuracy(analysis_results *results, const analys
                                          const analysis_metric_row *row);
 /* Returns the words that precede the value in a sentence, such as "at least ", or "". */
 const char *analysis_bound_words(const analysis_accuracy *accuracy);
-/* Is the value shown as a number that needs the mark of a lower bound? */
-bool analysis_shows_bound(const analysis_accuracy *accuracy);
+/* Is the value a lower bound, or coarsely timed? */
+bool analysis_is_inexact(const analysis_accuracy *accuracy);
 /* Returns only its member `censored`. */
 bool analysis_runs_are_censored(analysis_results *results, const analysis_runs *runs,
                                 const analysis_metric_row *row);
@@ -50,8 +53,9 @@ bool analysis_runs_understate(analysis_results *results, const analysis_runs *ru
  * returns the shortest duration that they do resolve. Otherwise returns 0. */
 double analysis_unresolved_below_s(analysis_results *results, const char *run_ids,
                                    const analysis_metric_row *row, double value);
-/* Is the mean of some outages, such as those of one failure, censored or untimed? */
-bool analysis_outages_give_lower_bound(analysis_results *results, const analysis_cases *outages);
+/* The accuracy of the mean of some outages, such as those of one failure. */
+analysis_accuracy analysis_outages_accuracy(analysis_results *results,
+                                            const analysis_cases *outages);
 
 /* Is the metric a Kaplan-Meier estimate whose censored cases are due to departures, and leave it
  * unbiased? Their share is then no reason to withhold a verdict. */

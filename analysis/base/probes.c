@@ -147,9 +147,10 @@ static const char *sparse_traffic_note(analysis_results *r, const char *ids)
         "  (SELECT group_concat(p.value) FROM sweep_point p WHERE p.run_id = run.run_id))"
         " WHERE " IS_COARSE("gap_s", "mean_s"), ids, ids);
     if (gap_s > 0)
-        return analysis_print("Outages are detected only through packet loss, so they may be about "
-                              "%s longer than shown. For a finer resolution, let the nodes send "
-                              "more packets per second", analysis_format_seconds(gap_s));
+        return analysis_print("Outages are detected only through packet loss, so they may be "
+                              "longer or shorter than shown, by about %s. For a finer "
+                              "resolution, add a [traffic NAME] section with model = cbr and "
+                              "probe = on", analysis_format_seconds(gap_s));
     return has_untimed_outages(r, ids) ? silent_nodes_note("send rarely") : NULL;
 }
 

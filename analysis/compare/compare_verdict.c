@@ -115,11 +115,18 @@ bool analysis_has_lower_bound(const analysis_compared *m, guint policy)
     return m->cells[0].accuracy.lower_bound || m->cells[policy].accuracy.lower_bound;
 }
 
-/* Lower bounds that agree do not show that the true values do, so bounds_alike lists them. */
+static bool has_inexact_side(const analysis_compared *m, guint policy)
+{
+    return analysis_is_inexact(&m->cells[0].accuracy) ||
+           analysis_is_inexact(&m->cells[policy].accuracy);
+}
+
+/* Inexact values that agree do not show that the true values do, so they have lists of their
+ * own. */
 static char *same(const verdict *v, const analysis_compared *m)
 {
     const analysis_sample *a = &m->pairs[v->policy].a;
-    if (!stands(v, m, ANALYSIS_SAME) || analysis_has_lower_bound(m, v->policy))
+    if (!stands(v, m, ANALYSIS_SAME) || has_inexact_side(m, v->policy))
         return NULL;
     g_autofree char *value = analysis_compare_value(m, a->mean);
     return a->sd == 0 ? g_strdup_printf("%s (%s)", m->words, value) : g_strdup(m->words);
@@ -151,7 +158,7 @@ static char *flattered(const verdict *v, const analysis_compared *m)
 
 static char *verdict_alike(const verdict *v, const analysis_compared *m)
 {
-    if (!stands(v, m, ANALYSIS_SMALL) || analysis_has_lower_bound(m, v->policy))
+    if (!stands(v, m, ANALYSIS_SMALL) || has_inexact_side(m, v->policy))
         return NULL;
     g_autofree char *both = analysis_compare_both(m, v->policy);
     return g_strdup_printf("%s (%s)", m->words, both);
@@ -161,6 +168,13 @@ static char *bounds_alike(const verdict *v, const analysis_compared *m)
 {
     bool alike = stands(v, m, ANALYSIS_SMALL) || stands(v, m, ANALYSIS_SAME);
     return alike && analysis_has_lower_bound(m, v->policy) ? with_change(v, m) : NULL;
+}
+
+static char *coarse_alike(const verdict *v, const analysis_compared *m)
+{
+    const bool alike = stands(v, m, ANALYSIS_SMALL) || stands(v, m, ANALYSIS_SAME);
+    return alike && has_inexact_side(m, v->policy) && !analysis_has_lower_bound(m, v->policy)
+        ? with_change(v, m) : NULL;
 }
 
 char *analysis_compare_undecided_text(const analysis_comparison *c, const analysis_compared *m,
@@ -431,6 +445,7 @@ void analysis_compare_verdict(const analysis_comparison *c, guint policy, bool b
     if (brief)
         return;
     put_verdict_list(&v, "Undecided, since only lower bounds are known", bounds_alike);
+    put_verdict_list(&v, "Undecided, since too few packets timed the outages", coarse_alike);
     put_verdict_list(&v, "Negligible difference", verdict_alike);
     put_verdict_list(&v, "Identical in every replication", same);
 }
