@@ -108,7 +108,7 @@ static bool start_is_rush(const model_settings *s)
     return warm_up_ns < fmin(length_ns, fmax(ramp_ns, ramp_ns * ramp_ns / window_ns / 2));
 }
 
-#define RUSH "the start may bias the results: the first sessions start faster than agents can " \
+#define RUSH "the start may bias the results: the first nodes register faster than agents can " \
              "report their load, which can unbalance the agents beyond the warm-up, as after " \
              "an outage. Unless that is intended, "
 
