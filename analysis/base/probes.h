@@ -29,8 +29,8 @@ const char *analysis_mean_outage_note(analysis_results *results, const char *ids
 const char *analysis_resolved_outages_note(analysis_results *results, const char *ids);
 
 /* If the metric is an outage duration, and it or the mean outage is not well above the time between
- * a node's packets in these runs, returns that time: the outages may be that much longer or shorter.
- * Otherwise returns 0. */
+ * a node's packets in these runs, returns that time: the outages may be that much longer or
+ * shorter. Otherwise returns 0. */
 double analysis_coarse_resolution_s(analysis_results *results, const char *ids, const char *metric);
 
 /* Do more than a fifth of these outages consist of one lost packet, and so count as 0 s? */
