@@ -328,12 +328,12 @@ static void cover_unrecorded(analysis_plot *p, const analysis_unserved *u, doubl
                           COVER_TAG, words, share / 2);
 }
 
+/* The heading gives no peak, because packets that were held in a queue can be dropped together. */
 static void put_loss_lane(analysis_plot *p, const analysis_unserved *u, guint g)
 {
     const char *heading = analysis_print(
-        "packets lost per second%s: up to %s (mean traffic since %s: %s packets/s%s)",
+        "packets lost per second%s (mean traffic since %s: %s packets/s%s)",
         u->runs[g].loss_from_s > u->from_s ? ", where recorded" : "",
-        analysis_format_count(u->runs[g].loss.most),
         analysis_time_text(analysis_clock_of(p->results, p->ids), u->runs[g].loss_from_s, -1),
         analysis_format_count(ceil(u->runs[g].mean_packets)),
         u->runs[g].has_downloads ? "; stalled downloads send few" : "");
