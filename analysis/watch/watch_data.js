@@ -332,13 +332,13 @@ class Run {
         return [p.x0[k] + part * (p.x1[k] - p.x0[k]), p.y0[k] + part * (p.y1[k] - p.y0[k]), cell];
     }
 
-    /* Nodes that lose packets between two times. Fluid mode records the losses of a whole batch in one second, so it
-     * does not tell which nodes these are. */
+    /* Nodes that lose packets between two times. As in sampleAt, a whole second belongs to the second that ends with it.
+     * Fluid mode records the losses of a whole batch in one second, so it does not tell which nodes these are. */
     losing(from, to) {
         const nodes = new Set();
         if (this.run.fluid[0])
             return nodes;
-        for (let i = countUpTo(this.losses.t, from - 1000); i < this.losses.t.length && this.losses.t[i] <= to; i++)
+        for (let i = countUpTo(this.losses.t, from - 1001); i < this.losses.t.length && this.losses.t[i] <= to - 1; i++)
             nodes.add(this.nodeOf.get(this.losses.node[i]));
         return nodes;
     }

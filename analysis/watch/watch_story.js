@@ -37,6 +37,13 @@ function atTime(data, t) {
     return button;
 }
 
+/* A button that names the start of a second and jumps to its middle, where its losses are shown. */
+function atSecond(data, t) {
+    const button = atTime(data, t);
+    button.dataset.t = t + 500;
+    return button;
+}
+
 function chooser(kind, name) {
     const button = element('button', {className: 'at'}, name);
     button.dataset[kind] = name;
@@ -143,7 +150,7 @@ function nodeStory(data, run, name) {
             ...listUnder('Its outages attributed to a failure or drain', outages(data, run, node)),
             element('h3', {}, 'Lost packets: ' + all.toLocaleString('en')),
             list(lost.slice(0, 6).map(l => [
-                `${l.packets.toLocaleString('en')} at ${l.place}: ${run.causes[l.cause]}, first at `, atTime(data, l.t)])),
+                `${l.packets.toLocaleString('en')} at ${l.place}: ${run.causes[l.cause]}, first at `, atSecond(data, l.t)])),
             ...(slow.length ? [element('h3', {}, `Slowest of ${plural(slow.length, run.transfers.slice(0, -1))}`),
                                list(slow.slice(0, 5).map(i => download(data, run, i)))] : [])];
 }
@@ -238,7 +245,7 @@ function highlights(data, run, ofClass) {
         t >= run.warm_up && lost.set(t, (lost.get(t) ?? 0) + run.losses.packets[i]));
     const worst = [...lost].reduce((a, b) => b[1] > a[1] ? b : a, [0, 0]);
     if (worst[1] > 0)
-        items.push([atTime(data, worst[0]), ` most packets lost in a second: ${worst[1].toLocaleString('en')}`]);
+        items.push([atSecond(data, worst[0]), ` most packets lost in a second: ${worst[1].toLocaleString('en')}`]);
     const counts = id => !ofClass || run.nodes.class[run.nodeOf.get(id)] === ofClass;
     run.losses.node.forEach((id, i) =>
         run.losses.t[i] >= run.warm_up && counts(id) && sums.set(id, (sums.get(id) ?? 0) + run.losses.packets[i]));
