@@ -218,6 +218,12 @@ static bool is_untimed(analysis_results *results, const char *run_ids,
            analysis_outages_are_untimed(results, &outages);
 }
 
+/* Does sparse traffic make the outages too short, rather than err in either direction? */
+static bool are_outages_understated(double coarse_s, bool are_untimed)
+{
+    return coarse_s > 0 ? coarse_s > ANALYSIS_IDLE_GAP_S : are_untimed;
+}
+
 bool analysis_is_inexact(const analysis_accuracy *a)
 {
     return a->lower_bound || a->coarse_s > 0;
@@ -240,7 +246,8 @@ analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *ru
         return (analysis_accuracy){0};
     analysis_accuracy a = {.censored = is_censored(results, run_ids, row, means),
                            .coarse_s = analysis_coarse_resolution_s(results, run_ids, row->name)};
-    a.lower_bound = a.censored || (a.coarse_s == 0 && is_untimed(results, run_ids, row));
+    a.lower_bound = a.censored ||
+                    are_outages_understated(a.coarse_s, is_untimed(results, run_ids, row));
     /* The mean omits failed reassignments, so a mean of 0 s is only a lower bound if any failed. */
     if (mean == 0 && strcmp(row->name, "outage_mean") == 0 &&
         is_censored(results, run_ids, analysis_metric_row_find("outage_max"), means))
@@ -278,8 +285,8 @@ analysis_accuracy analysis_outages_accuracy(analysis_results *results,
     analysis_accuracy a = {
         .censored = c.censored > limit * c.all && censoring_bounds(results, outages, row, limit),
         .coarse_s = analysis_coarse_resolution_s(results, outages->run_ids, row->name)};
-    a.lower_bound = a.censored ||
-                    (a.coarse_s == 0 && analysis_outages_are_untimed(results, outages));
+    const bool are_untimed = analysis_outages_are_untimed(results, outages);
+    a.lower_bound = a.censored || are_outages_understated(a.coarse_s, are_untimed);
     a.overshoot_s = a.censored ? analysis_overshoot_s(results, outages, 0) : 0;
     return a;
 }

@@ -20,10 +20,11 @@ typedef struct analysis_accuracy {
     /* Many cases were still in progress when the runs ended. Cases that ended because their nodes
      * left count only if the longest cases are among them. */
     bool censored;
-    /* Sparse traffic times outages only to about this many seconds; or 0. The error has either
-     * sign, since an outage both begins and ends with the next packet that the node sends. */
+    /* The resolution of outage durations in seconds if packets are sparse, and otherwise 0. The
+     * start and the end of an outage are each detected late, at the node's next packet, so the
+     * measured duration can be too short or too long. */
     double coarse_s;
-    /* The value is censored, or many outages count as 0 s although the others are timed well. */
+    /* The value is censored, or the nodes send so rarely that their outages appear too short. */
     bool lower_bound;
     /* A censored Kaplan-Meier estimate is no strict bound, and can be too high by this much. It is
      * 0 for other values, and NAN if the results do not have the single cases. */
@@ -41,7 +42,7 @@ analysis_accuracy analysis_runs_accuracy(analysis_results *results, const analys
                                          const analysis_metric_row *row);
 /* Returns the words that precede the value in a sentence, such as "at least ", or "". */
 const char *analysis_bound_words(const analysis_accuracy *accuracy);
-/* Is the value a lower bound, or coarsely timed? */
+/* Is the value a lower bound, or an outage duration whose resolution is poor (coarse_s)? */
 bool analysis_is_inexact(const analysis_accuracy *accuracy);
 /* Returns only its member `censored`. */
 bool analysis_runs_are_censored(analysis_results *results, const analysis_runs *runs,

@@ -146,6 +146,8 @@ static const char *sparse_traffic_note(analysis_results *r, const char *ids)
         "  AND name IN ('failure_outage_gap', 'failure_outage_mean') GROUP BY policy,"
         "  (SELECT group_concat(p.value) FROM sweep_point p WHERE p.run_id = run.run_id))"
         " WHERE " IS_COARSE("gap_s", "mean_s"), ids, ids);
+    if (gap_s > ANALYSIS_IDLE_GAP_S)
+        return silent_nodes_note("send rarely");
     if (gap_s > 0)
         return analysis_print("Outages are detected only through packet loss, so they may be "
                               "longer or shorter than shown, by about %s. For a finer "

@@ -28,6 +28,10 @@ const char *analysis_mean_outage_note(analysis_results *results, const char *ids
  * figure that omits the outages which fluid mode cannot resolve. */
 const char *analysis_resolved_outages_note(analysis_results *results, const char *ids);
 
+/* If a node sends nothing for longer than this before its service returns, its outage ends with its
+ * last lost packet (docs/models.md, "Outages"). Such sparse traffic makes outages too short. */
+enum { ANALYSIS_IDLE_GAP_S = 1 };
+
 /* If the metric is an outage duration, and it or the mean outage is not well above the time between
  * a node's packets in these runs, returns that time: the outages may be that much longer or
  * shorter. Otherwise returns 0. */

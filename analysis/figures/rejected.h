@@ -1,5 +1,5 @@
-/* The nodes that were rejected and then had no agent for a while. A rejected new node is blocked
- * rather than interrupted, so it has no outage, and figures of outages would omit it.
+/* Finds the mobile nodes that had no home agent for 2 s or more after a rejected registration. A
+ * node that has never registered has no outage, so the figures of outages would omit it.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -17,5 +17,6 @@ analysis_rejected analysis_rejected_in_run(analysis_results *results, int64_t ru
  * have no outage. */
 analysis_rejected analysis_rejected_without_outage(analysis_results *results,
                                                    const analysis_runs *runs);
-/* Returns the interned names of up to `most` rejected nodes, with the longest waits first. */
+/* Returns the names of up to `most` rejected nodes, sorted by their time without an agent, longest
+ * first. The caller owns the array; the names come from g_intern_string. */
 GPtrArray *analysis_longest_rejected(analysis_results *results, int64_t run_id, guint most);
