@@ -37,6 +37,9 @@ typedef struct failed {
 
 typedef struct outage {
     int64_t began_ns, last_ns;      /* when the first and the last packet were lost */
+    /* These are when the router last began to hold a packet for address resolution, and when a
+     * packet was last lost or held before that. Both are 0 if it has held none. */
+    int64_t held_ns, before_held_ns;
     uint32_t failure;               /* number of the failure; 0: there is no outage now */
     bool served;                    /* the node has registered since the last packet was lost */
     bool is_waiting;                /* a transfer has lost a packet, and will retransmit */
@@ -120,6 +123,8 @@ void model_failures_bound(model_measure *m, uint32_t node, uint32_t agent);
 /* A packet was lost, perhaps by a failure. is_by_old_agent: see model_measure_lost_by_move. */
 void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packet, unsigned cause,
                          bool is_by_old_agent);
+/* The router holds a flow's packet for address resolution. */
+void model_failures_held(model_measure *m, const sim_packet *packet);
 /* The arguments are those of model_measure_delivered. */
 void model_failures_recovered(model_measure *m, const sim_packet *packet, uint32_t via);
 /* The node has left the simulation. */
@@ -148,6 +153,7 @@ typedef struct model_survival {
     double longest_s;               /* the longest outage seen, whether it had ended or not */
     double mean_s;                  /* mean time up to longest_s */
     double median_s, p99_s;         /* below 0: unknown, because too few outages have ended */
+    double unobserved_s;            /* the mean of unobserved_ns; NAN without outages */
 } model_survival;
 
 /* outages: model_outage. class_of: class of each node, to count outages of class_index alone; may

@@ -291,10 +291,16 @@ static void count_hit(struct failures *f, uint32_t node, uint32_t failure)
     x->bound_hit += was_bound(n, x, failure);
 }
 
+/* When the application was last seen to send. */
+static int64_t last_active_ns(const outage *o)
+{
+    return MAX(o->last_ns, o->held_ns);
+}
+
 /* Has the application sent nothing for a while? A transfer that waits to retransmit is not idle. */
 static bool was_idle(const outage *o, int64_t until_ns)
 {
-    return !o->is_waiting && until_ns - o->last_ns > PAUSE_NS;
+    return !o->is_waiting && until_ns - last_active_ns(o) > PAUSE_NS;
 }
 
 static void clear_outage(const model_measure *m, outage *o)
@@ -308,10 +314,14 @@ static void end_outage(model_measure *m, uint32_t node, unsigned direction, int6
 {
     const model_measure_setup *s = &m->setup;
     outage *o = &m->failures->nodes[node].direction[direction];
-    int64_t end = was_idle(o, sent_ns) ? o->last_ns : sim_now(s->net->engine);
-    model_outage length = {end - o->began_ns, node, unfinished};
+    const bool is_idle = was_idle(o, sent_ns);
+    const int64_t end = is_idle ? last_active_ns(o) : sim_now(s->net->engine);
+    /* The packet that was held last may be the one that has now arrived. */
+    const int64_t previous_ns = o->held_ns < sent_ns ? last_active_ns(o)
+                                                     : MAX(o->last_ns, o->before_held_ns);
+    const int64_t gap_ns = o->is_waiting ? 0 : MAX(sent_ns - previous_ns, 0);
+    model_outage length = {end - o->began_ns, node, unfinished, is_idle ? gap_ns : 0};
     g_array_append_val(m->failures->outages, length);
-    int64_t gap_ns = o->is_waiting ? 0 : MAX(sent_ns - o->last_ns, 0);
     if (!unfinished)
         g_array_append_val(m->failures->gaps, gap_ns);
     sim_put(s->sink, outage, &(sim_row_outage){
@@ -446,6 +456,22 @@ void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packe
     const model_flow *flow = m->setup.flows ? &m->setup.net->flows[packet->flow] : NULL;
     if (flow && model_transfers_use(flow))
         o->is_waiting = model_transfers_is_incomplete(flow);
+}
+
+/* The router holds packets for a failed agent for seconds before it drops them (RFC 4861 section
+ * 7.2.2), so a pause between losses does not show that the application is idle. A packet that ends
+ * a real pause is ignored, since service may have returned during the pause. */
+void model_failures_held(model_measure *m, const sim_packet *packet)
+{
+    const uint32_t end = m->setup.flow_ends[packet->flow];
+    if (end == NOT_COUNTED)
+        return;
+    outage *o = &m->failures->nodes[end / 2].direction[end % 2];
+    const int64_t now = sim_now(m->setup.net->engine);
+    if (!o->failure || was_idle(o, now))
+        return;
+    o->before_held_ns = last_active_ns(o);
+    o->held_ns = now;
 }
 
 void model_failures_recovered(model_measure *m, const sim_packet *packet, uint32_t via)

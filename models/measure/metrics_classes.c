@@ -102,6 +102,9 @@ static void write_class(const classes *c, const model_measure *m, const node_cla
     model_download_times downloads = has_downloads
         ? model_download_times_of(m->download_times, c->of_node, i)
         : (model_download_times){.mean_s = NAN, .p99_s = NAN};
+    const model_survival outages = has_failed
+        ? model_survival_of(m->failures->outages, c->of_node, i)
+        : (model_survival){.mean_s = NAN};
     const struct { const char *metric; double value; } values[] = {
         {"loss_ratio", model_metric_ratio((double)x->lost, (double)x->sent)},
         {"lost_packets", (double)x->lost},
@@ -110,13 +113,14 @@ static void write_class(const classes *c, const model_measure *m, const node_cla
         {"delay_p99", model_quantile_s(&x->delay, 990000)},
         {"moves_per_mn_hour", m->setup.moves_are_free
             ? NAN : model_metric_ratio((double)x->moves, s / 3600)},
-        {"failure_outage_mean", has_failed
-            ? model_survival_of(m->failures->outages, c->of_node, i).mean_s : NAN},
+        {"failure_outage_mean", outages.mean_s},
         {"download_time_mean", downloads.mean_s},
         {"download_time_p99", downloads.p99_s},
     };
     for (size_t k = 0; k < G_N_ELEMENTS(values); k++)
         put_of_class(m, x, values[k].metric, values[k].value);
+    if (has_failed)
+        put_of_class(m, x, "failure_unobserved_time", outages.unobserved_s);
     if (has_downloads) {
         put_of_class(m, x, "downloads", downloads.completed);
         put_of_class(m, x, "downloads_unfinished", downloads.unfinished);
