@@ -210,18 +210,17 @@ static double overshoot_of(analysis_results *results, const char *run_ids,
     return NAN;
 }
 
-static bool is_untimed(analysis_results *results, const char *run_ids,
-                       const analysis_metric_row *row)
+/* Adds what sparse traffic does to the duration of these outages, in the metric `name`. It makes
+ * them too short if nodes were idle, and otherwise errs in either direction. */
+static void add_sparseness(analysis_results *results, const analysis_cases *outages,
+                           const char *name, analysis_accuracy *a)
 {
-    const analysis_cases outages = {ANALYSIS_OUTAGES, run_ids, row->of_class, 0};
-    return g_regex_match_simple("^failure_outage_(mean|median|p99)", row->name, 0, 0) &&
-           analysis_outages_are_untimed(results, &outages);
-}
-
-/* Does sparse traffic make the outages too short, rather than err in either direction? */
-static bool are_outages_understated(double coarse_s, bool are_untimed)
-{
-    return coarse_s > 0 ? coarse_s > ANALYSIS_IDLE_GAP_S : are_untimed;
+    a->coarse_s = analysis_coarse_resolution_s(results, outages->run_ids, name);
+    a->shortfall_s = analysis_outage_shortfall_s(results, outages);
+    const bool are_too_short = a->coarse_s > 0
+        ? a->coarse_s > ANALYSIS_IDLE_GAP_S
+        : a->shortfall_s > 0 || analysis_outages_are_untimed(results, outages);
+    a->lower_bound = a->lower_bound || are_too_short;
 }
 
 bool analysis_is_inexact(const analysis_accuracy *a)
@@ -238,16 +237,30 @@ const char *analysis_bound_words(const analysis_accuracy *a)
     return a->overshoot_s == 0 && a->coarse_s == 0 ? "at least " : "probably at least ";
 }
 
+/* Were the nodes of a failed agent that lost no packet perhaps just silent? */
+static bool has_missed_outages(analysis_results *results, const char *run_ids,
+                               const analysis_means *means)
+{
+    if (!(means->mean(means->of, "failure_nodes_unhurt") > 0))
+        return false;
+    analysis_accuracy mean = {0};
+    add_sparseness(results, &(analysis_cases){ANALYSIS_OUTAGES, run_ids, NULL, 0},
+                   "failure_outage_mean", &mean);
+    return analysis_is_inexact(&mean);
+}
+
 analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *run_ids,
                                        const analysis_metric_row *row, const analysis_means *means)
 {
     const double mean = row->name ? means->mean(means->of, row->name) : NAN;
     if (isnan(mean))
         return (analysis_accuracy){0};
-    analysis_accuracy a = {.censored = is_censored(results, run_ids, row, means),
-                           .coarse_s = analysis_coarse_resolution_s(results, run_ids, row->name)};
-    a.lower_bound = a.censored ||
-                    are_outages_understated(a.coarse_s, is_untimed(results, run_ids, row));
+    analysis_accuracy a = {.censored = is_censored(results, run_ids, row, means)};
+    a.lower_bound = a.censored || (strcmp(row->name, "failure_outages") == 0 &&
+                                   has_missed_outages(results, run_ids, means));
+    if (g_regex_match_simple("^failure_outage_(mean|median|p99)", row->name, 0, 0))
+        add_sparseness(results, &(analysis_cases){ANALYSIS_OUTAGES, run_ids, row->of_class, 0},
+                       row->name, &a);
     /* The mean omits failed reassignments, so a mean of 0 s is only a lower bound if any failed. */
     if (mean == 0 && strcmp(row->name, "outage_mean") == 0 &&
         is_censored(results, run_ids, analysis_metric_row_find("outage_max"), means))
@@ -283,10 +296,9 @@ analysis_accuracy analysis_outages_accuracy(analysis_results *results,
     const analysis_censoring c = analysis_censoring_of(results, outages);
     const double limit = tolerated_share(row);
     analysis_accuracy a = {
-        .censored = c.censored > limit * c.all && censoring_bounds(results, outages, row, limit),
-        .coarse_s = analysis_coarse_resolution_s(results, outages->run_ids, row->name)};
-    const bool are_untimed = analysis_outages_are_untimed(results, outages);
-    a.lower_bound = a.censored || are_outages_understated(a.coarse_s, are_untimed);
+        .censored = c.censored > limit * c.all && censoring_bounds(results, outages, row, limit)};
+    a.lower_bound = a.censored;
+    add_sparseness(results, outages, row->name, &a);
     a.overshoot_s = a.censored ? analysis_overshoot_s(results, outages, 0) : 0;
     return a;
 }

@@ -24,6 +24,7 @@ typedef struct analysis_accuracy {
      * start and the end of an outage are each detected late, at the node's next packet, so the
      * measured duration can be too short or too long. */
     double coarse_s;
+    double shortfall_s;         /* see analysis_outage_shortfall_s */
     /* The value is censored, or the nodes send so rarely that their outages appear too short. */
     bool lower_bound;
     /* A censored Kaplan-Meier estimate is no strict bound, and can be too high by this much. It is

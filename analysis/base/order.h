@@ -16,7 +16,7 @@ typedef enum analysis_order {
     ANALYSIS_ORDER_UNRESOLVED,  /* fluid mode does not resolve the difference */
     ANALYSIS_ORDER_COARSE,      /* the gaps between packets may account for the difference */
     ANALYSIS_ORDER_ESTIMATED,   /* the higher mean may overshoot by the whole difference */
-    ANALYSIS_ORDER_CENSORED     /* the true value behind the lower mean may exceed any other */
+    ANALYSIS_ORDER_CENSORED     /* the lower mean is censored or unknown, and may be the higher */
 } analysis_order;
 
 /* `lower` has the lower mean of the metric. The sign of `difference` does not matter. */

@@ -91,9 +91,43 @@ double analysis_coarse_resolution_s(analysis_results *r, const char *ids, const 
     "(SELECT * FROM outage WHERE run_id IN (%s)" \
     " AND run_id NOT IN (SELECT run_id FROM (" UNRESOLVED_RUNS ")))"
 
+/* SQL: the rows of table `metric` that give the unobserved time of the runs %s (twice), with the
+ * mean outage of the same nodes. The start of an outage is detected about as late as its end is
+ * early, so the outage may be too short by twice that time. */
+#define SHORTFALLS \
+    "(SELECT run_id, u.name, 2 * u.value AS shortfall_s, m.value AS mean_s FROM metric u" \
+    " JOIN metric m USING (run_id) WHERE run_id IN (%s) AND u.node_id IS NULL AND u.value >= 0" \
+    " AND u.name GLOB 'failure_unobserved_time*' AND m.node_id IS NULL" \
+    " AND m.name = replace(u.name, 'failure_unobserved_time', 'failure_outage_mean')" \
+    " AND run_id NOT IN (SELECT run_id FROM (" UNRESOLVED_RUNS ")))"
+#define SHORTFALL_MATTERS "avg(shortfall_s) > avg(mean_s) / 20"
+
+double analysis_outage_shortfall_s(analysis_results *r, const analysis_cases *outages)
+{
+    if (!analysis_has_table(r, "outage"))
+        return 0;
+    char *name = sqlite3_mprintf(outages->of_class ? "'failure_unobserved_time@%q'"
+                                                   : "'failure_unobserved_time'",
+                                 outages->of_class);
+    const double shortfall_s = analysis_number(r,
+        "SELECT iif(" SHORTFALL_MATTERS ", avg(shortfall_s), 0) FROM " SHORTFALLS
+        " WHERE name = %s", outages->run_ids, outages->run_ids, name);
+    sqlite3_free(name);
+    return shortfall_s;
+}
+
+/* Does some configuration have such a shortfall, in all nodes or in one class? */
+static bool has_outage_shortfall(analysis_results *r, const char *ids)
+{
+    return analysis_has_table(r, "outage") && analysis_any(r,
+        "SELECT 1 FROM " SHORTFALLS " JOIN run USING (run_id) GROUP BY policy, config_sha256, name"
+        " HAVING " SHORTFALL_MATTERS, ids, ids);
+}
+
 /* SQL: more than a fifth of a group of outages have length 0, because the node lost one packet and
  * sent no other until service had returned. The metric failure_outage_gap is a median over all
- * classes, so it does not reveal a minority of slow senders. */
+ * classes, so it does not reveal a minority of slow senders. This also serves results files that
+ * lack failure_unobserved_time. */
 #define MANY_UNTIMED "avg(ended_ns = began_ns AND NOT censored) > 0.2"
 
 bool analysis_outages_are_untimed(analysis_results *r, const analysis_cases *outages)
@@ -128,8 +162,8 @@ static bool has_untimed_outages(analysis_results *r, const char *ids)
 static const char *silent_nodes_note(const char *behaviour)
 {
     return analysis_print("Outages are detected only through packet loss, so those of nodes that "
-                          "%s may be far longer than shown. To measure them, add a [traffic NAME] "
-                          "section with model = cbr and probe = on", behaviour);
+                          "%s may be far longer than shown, or missed. To measure them, add a "
+                          "[traffic NAME] section with model = cbr and probe = on", behaviour);
 }
 
 static const char *sparse_traffic_note(analysis_results *r, const char *ids)
@@ -153,7 +187,8 @@ static const char *sparse_traffic_note(analysis_results *r, const char *ids)
                               "longer or shorter than shown, by about %s. For a finer "
                               "resolution, add a [traffic NAME] section with model = cbr and "
                               "probe = on", analysis_format_seconds(gap_s));
-    return has_untimed_outages(r, ids) ? silent_nodes_note("send rarely") : NULL;
+    return has_outage_shortfall(r, ids) || has_untimed_outages(r, ids)
+        ? silent_nodes_note("send rarely") : NULL;
 }
 
 /* Joins two notes, either of which may be NULL. */

@@ -37,6 +37,11 @@ enum { ANALYSIS_IDLE_GAP_S = 1 };
  * shorter. Otherwise returns 0. */
 double analysis_coarse_resolution_s(analysis_results *results, const char *ids, const char *metric);
 
+/* Returns about how much the mean of these outages may be too short because their nodes were idle
+ * (failure_unobserved_time), in seconds. Returns 0 if that is at most 5 % of the mean. It covers
+ * all failures of the runs. */
+double analysis_outage_shortfall_s(analysis_results *results, const analysis_cases *outages);
+
 /* Do more than a fifth of these outages consist of one lost packet, and so count as 0 s? */
 bool analysis_outages_are_untimed(analysis_results *results, const analysis_cases *outages);
 

@@ -36,6 +36,23 @@ void analysis_plot_tell_transient(analysis_plot *p)
             analysis_plot_warn(p, "%c%s", g_ascii_toupper(*notes[i]), notes[i] + 1);
 }
 
+void analysis_plot_tell_downtime(analysis_plot *p)
+{
+    g_autoptr(GPtrArray) hazards = analysis_hazard_notes(p->results, p->ids);
+    ANALYSIS_EACH(const char, note, hazards)
+        if (g_pattern_match_simple("*, " ANALYSIS_LATE_DRAIN, note))
+            analysis_plot_warn(p, "%c%s", g_ascii_toupper(*note), note + 1);
+    if (!analysis_has_table(p->results, "failure"))
+        return;
+    const double early = analysis_number(p->results,
+        "SELECT count(DISTINCT run_id) FROM failure f JOIN run_param USING (run_id)"
+        " WHERE run_id IN (%s) AND key = 'scenario.warm-up' AND began_ns < 1e9 * quantity(value)"
+        " AND coalesce(ended_ns, 9e18) > 1e9 * quantity(value)", p->ids);
+    if (early > 0)
+        analysis_plot_warn(p, "In %.0f run%s, an agent is already down or draining when the "
+                              "warm-up ends", early, early == 1 ? "" : "s");
+}
+
 void analysis_plot_tell_load_method(analysis_plot *p)
 {
     if (analysis_has_much_signalling(p->results, p->ids))

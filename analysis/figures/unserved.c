@@ -68,21 +68,22 @@ struct analysis_unserved {
     "  LEFT JOIN (SELECT mn_id, max(from_ns) AS left_ns FROM stay" \
     "  WHERE kind = 'mn-left' GROUP BY 1) USING (mn_id) WHERE run_id = ?1)"
 
-/* SQL: table `rejection`, with the time at which the node next got another agent or left. */
+/* SQL: table `rejection`, with the time at which the node next got an agent or left. The argument
+ * is service_starts_sql, since a return to the previous agent is no event. */
 #define REJECTIONS \
     ", rejection AS MATERIALIZED (SELECT * FROM (SELECT mn_id, t_ns, kind," \
     "  min(iif(kind = 'refused', 9e18, t_ns)) OVER (PARTITION BY mn_id ORDER BY t_ns DESC)" \
-    "  AS until_ns FROM known) WHERE kind = 'refused')"
+    "  AS until_ns FROM (SELECT mn_id, t_ns, kind FROM known%s)) WHERE kind = 'refused')"
 
 /* SQL: the periods without a working agent as node, start, end and whether a failure alone is the
- * reason, sorted by node and start. The third argument is true to include all of `harm`; otherwise
- * its periods count from a rejection on. The fourth is true to include rejections. */
+ * reason, sorted by node and start. The fourth argument is true to include all of `harm`. The
+ * fifth is true to include rejections, and the periods of `harm` from a rejection on. */
 #define PERIODS \
     STAYS HARM REJECTIONS ", asked(all_harm, rejections) AS (VALUES (%d, %d))" \
     " SELECT mn_id, from_ns / 1e9, to_ns / 1e9, 1 FROM asked JOIN harm WHERE all_harm" \
     " UNION ALL SELECT mn_id, min(max(t_ns, from_ns)) / 1e9, min(to_ns, until_ns) / 1e9, 0" \
     "  FROM asked JOIN harm JOIN rejection USING (mn_id)" \
-    "  WHERE rejections AND NOT all_harm AND t_ns >= since_ns" \
+    "  WHERE rejections AND t_ns >= since_ns" \
     "  AND t_ns < to_ns GROUP BY mn_id, to_ns, until_ns" \
     " UNION ALL SELECT mn_id, from_ns / 1e9, to_ns / 1e9, 0 FROM asked JOIN stay" \
     "  WHERE rejections AND kind = 'refused' ORDER BY 1, 2"
@@ -107,6 +108,12 @@ static bool has_abandoned(analysis_results *r, int64_t run_id)
     return analysis_abandoned_note(r, analysis_print("%" G_GINT64_FORMAT, run_id)) != NULL;
 }
 
+static const char *service_starts_sql(analysis_results *r)
+{
+    return analysis_has_table(r, "node_service")
+        ? " UNION ALL SELECT mn_id, began_ns, 'served' FROM node_service WHERE run_id = ?1" : "";
+}
+
 /* Redundant agents take nodes over without an event. */
 static bool has_takeovers(analysis_results *r, int64_t run_id)
 {
@@ -128,9 +135,7 @@ static bool knows_victims(analysis_results *r, int64_t run_id)
 }
 
 /* Returns the changes in the number of nodes without service, sorted by time. Overlapping periods
- * of a node count once. Normally only rejected nodes are counted, because the lane of lost packets
- * shows a failure. A stalled download loses few packets, so a run with downloads also counts the
- * nodes that are in an outage or at a failed agent. */
+ * of a node count once. */
 static GArray *read_count_changes(analysis_results *r, int64_t run_id, const analysis_unserved *u,
                                   unserved_run *run)
 {
@@ -138,7 +143,7 @@ static GArray *read_count_changes(analysis_results *r, int64_t run_id, const ana
     int64_t node = -1;
     double counted_s = 0;
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, PERIODS, has_abandoned(r, run_id),
-                                               run->knows_victims, run->has_downloads,
+                                               run->knows_victims, service_starts_sql(r), true,
                                                !analysis_lacks_session_ends(r, run_id));
     while (analysis_row(r, s)) {
         const double began_s = sqlite3_column_double(s, 1), ended_s = sqlite3_column_double(s, 2);
@@ -147,11 +152,14 @@ static GArray *read_count_changes(analysis_results *r, int64_t run_id, const ana
             counted_s = u->from_s;
         node = sqlite3_column_int64(s, 0);
         const count_change period[] = {{fmax(began_s, counted_s), 1}, {fmin(ended_s, u->to_s), -1}};
-        if (period[1].t_s <= period[0].t_s || (!at_failed && ended_s - began_s < NEXT_ATTEMPT_S))
+        if (period[1].t_s <= fmax(began_s, u->from_s) ||
+            (!at_failed && ended_s - began_s < NEXT_ATTEMPT_S))
+            continue;
+        *(at_failed ? &run->failed : &run->rejected) = true;
+        if (period[1].t_s <= period[0].t_s)
             continue;
         g_array_append_vals(changes, period, 2);
         counted_s = period[1].t_s;
-        *(at_failed ? &run->failed : &run->rejected) = true;
     }
     g_array_sort(changes, by_change_time);
     return changes;
@@ -162,8 +170,17 @@ char *analysis_rejected_periods_sql(analysis_results *r, int64_t run_id)
     return g_strdup_printf(
         "WITH period(node, from_s, to_s, at_failed) AS (" PERIODS ") SELECT node,"
         " CAST(from_s * 1000 AS INT) AS began, CAST(to_s * 1000 AS INT) AS ended FROM period"
-        " WHERE to_s - from_s >= %d", has_abandoned(r, run_id), knows_victims(r, run_id), false,
-        !analysis_lacks_session_ends(r, run_id), NEXT_ATTEMPT_S);
+        " WHERE to_s - from_s >= %d", has_abandoned(r, run_id), knows_victims(r, run_id),
+        service_starts_sql(r), false, !analysis_lacks_session_ends(r, run_id), NEXT_ATTEMPT_S);
+}
+
+bool analysis_waits_include_backoff(analysis_results *r, int64_t run_id)
+{
+    return has_downloads(r, run_id) &&
+           analysis_any(r, "SELECT 1 FROM failure WHERE run_id = %" G_GINT64_FORMAT, run_id) &&
+           !(analysis_has_table(r, "node_service") &&
+             analysis_any(r, "SELECT 1 FROM node_service WHERE run_id = %" G_GINT64_FORMAT,
+                          run_id));
 }
 
 static double step_start_s(const analysis_unserved *u, int step)
@@ -289,11 +306,9 @@ static const char *unserved_words(analysis_plot *p, const unserved_run *run)
 {
     if (!run->failed)
         return "rejected and without an agent";
-    if (!run->knows_victims)
+    if (!run->knows_victims || strcmp(analysis_plot_failure_word(p), "drain") == 0)
         return run->rejected ? "in a measured outage (idle ones have none) or rejected"
                              : "in a measured outage (idle ones have none)";
-    if (strcmp(analysis_plot_failure_word(p), "drain") == 0)
-        return run->rejected ? "in an outage or rejected" : "in an outage";
     return run->rejected ? "at a failed agent, in an outage or rejected"
                          : "at a failed agent or in an outage";
 }
