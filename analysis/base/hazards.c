@@ -2,7 +2,8 @@
 
 #include "analysis/base/hazards.h"
 
-GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
+/* `condition` selects rows of table `note`. */
+static GPtrArray *selected_hazards(analysis_results *r, const char *ids, const char *condition)
 {
     /* A sweep may reuse a run that was made outside it, whose point then has no name. Points are
      * named but never counted, since the runs of a policy that lacks the swept key belong to all
@@ -11,7 +12,7 @@ GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
         "WITH used AS MATERIALIZED (SELECT run_id, policy, substr(" ANALYSIS_POINT ", 3) AS point"
         "  FROM run WHERE run_id IN (%s)),"
         " noted AS MATERIALIZED (SELECT text, policy, point FROM " ANALYSIS_UNIFIED_NOTES
-        "  JOIN used USING (run_id) WHERE " ANALYSIS_IS_HAZARD "),"
+        "  JOIN used USING (run_id) WHERE %s),"
         " places AS (SELECT text, count(*) AS points, group_concat(point, '; ') AS names,"
         "  min(point) = '' AS is_unnamed"
         "  FROM (SELECT DISTINCT text, point FROM noted) GROUP BY text),"
@@ -26,5 +27,19 @@ GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
         "    ' (at ' || places.names || ')')))"
         "  || ', ' || text"
         " FROM policies p JOIN places USING (text), whole ORDER BY text", ids, ids,
-        ANALYSIS_MOST_NAMED_POINTS);
+        condition, ANALYSIS_MOST_NAMED_POINTS);
+}
+
+GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
+{
+    return selected_hazards(r, ids, ANALYSIS_IS_HAZARD);
+}
+
+GPtrArray *analysis_late_drain_notes(analysis_results *r, const char *ids)
+{
+    /* Every figure asks, and few runs have this note, so a cheap test comes first. */
+    if (!analysis_any(r, "SELECT 1 FROM note WHERE run_id IN (%s) AND " ANALYSIS_IS_LATE_DRAIN,
+                      ids))
+        return g_ptr_array_new();
+    return selected_hazards(r, ids, ANALYSIS_IS_LATE_DRAIN);
 }

@@ -10,8 +10,8 @@
 /* Another condition on table `note`. A sample has this note, but no counts of rejections. */
 #define ANALYSIS_IS_REJECTION "text GLOB 'agents refused sessions at max-bindings*'"
 
-/* The text of the note on a drain that ended late, as a pattern for GLOB. */
-#define ANALYSIS_LATE_DRAIN "a drain took over*"
+/* A condition on table `note`: a drain ended long after drain-time. */
+#define ANALYSIS_IS_LATE_DRAIN "text GLOB 'a drain took over*'"
 
 /* A condition on table `note`. These are the notes of models/hazards.c, and that of models/world.c
  * about nodes that a reassignment leaves without an agent. */
@@ -22,7 +22,7 @@
     " OR " ANALYSIS_IS_BYPASS " OR text GLOB 'the oracle is no ideal*'"                     \
     " OR " ANALYSIS_IS_REJECTION                                                            \
     " OR text GLOB 'max-bindings limits each VRRP group*'"                                  \
-    " OR text GLOB 'heartbeats do not report*' OR text GLOB '" ANALYSIS_LATE_DRAIN "'"      \
+    " OR text GLOB 'heartbeats do not report*' OR " ANALYSIS_IS_LATE_DRAIN                  \
     " OR text GLOB 'an agent declared a working peer*'"                                     \
     " OR text GLOB 'a hung agent *'"                                                        \
     " OR text GLOB 'most lost packets*' OR text GLOB 'the queue of a master*'"              \
@@ -48,3 +48,5 @@ enum { ANALYSIS_MOST_NAMED_POINTS = 3 };    /* of a sweep, in a note on some of 
  * runs of that policy do, or else "in 3 of 20 runs under fair, ". If these are only a few points
  * of a sweep, it names them too. */
 GPtrArray *analysis_hazard_notes(analysis_results *results, const char *ids);
+/* Like analysis_hazard_notes, but only for drains that ended late. */
+GPtrArray *analysis_late_drain_notes(analysis_results *results, const char *ids);

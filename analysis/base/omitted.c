@@ -210,22 +210,28 @@ static double overshoot_of(analysis_results *results, const char *run_ids,
     return NAN;
 }
 
-/* Adds what sparse traffic does to the duration of these outages, in the metric `name`. It makes
- * them too short if nodes were idle, and otherwise errs in either direction. */
+/* Records in `a` how sparse traffic affects `name`, a metric of the duration of these outages.
+ * Gaps of up to a second between packets cause errors in both directions. Longer gaps make outages
+ * too short, so the value becomes a lower bound. */
 static void add_sparseness(analysis_results *results, const analysis_cases *outages,
                            const char *name, analysis_accuracy *a)
 {
     a->coarse_s = analysis_coarse_resolution_s(results, outages->run_ids, name);
-    a->shortfall_s = analysis_outage_shortfall_s(results, outages);
+    a->downward_bias_s = analysis_outage_bias_s(results, outages);
     const bool are_too_short = a->coarse_s > 0
         ? a->coarse_s > ANALYSIS_IDLE_GAP_S
-        : a->shortfall_s > 0 || analysis_outages_are_untimed(results, outages);
+        : a->downward_bias_s > 0 || analysis_outages_are_untimed(results, outages);
     a->lower_bound = a->lower_bound || are_too_short;
 }
 
 bool analysis_is_inexact(const analysis_accuracy *a)
 {
     return a->lower_bound || a->coarse_s > 0;
+}
+
+bool analysis_is_unknown(const analysis_accuracy *a)
+{
+    return a->lower_bound && a->in_place_of_zero;
 }
 
 const char *analysis_bound_words(const analysis_accuracy *a)
@@ -237,12 +243,18 @@ const char *analysis_bound_words(const analysis_accuracy *a)
     return a->overshoot_s == 0 && a->coarse_s == 0 ? "at least " : "probably at least ";
 }
 
-/* Were the nodes of a failed agent that lost no packet perhaps just silent? */
-static bool has_missed_outages(analysis_results *results, const char *run_ids,
-                               const analysis_means *means)
+/* Returns true if some nodes of a failed agent lost no packet, and the reason may be that their
+ * outages fell between two packets. */
+static bool may_miss_outages(analysis_results *results, const char *run_ids,
+                             const analysis_means *means)
 {
     if (!(means->mean(means->of, "failure_nodes_unhurt") > 0))
         return false;
+    if (analysis_nodes_were_idle(results, run_ids))
+        return true;
+    const double resolved_s = analysis_shortest_resolved_outage_s(results, run_ids);
+    if (means->mean(means->of, "failure_outage_mean") < resolved_s)
+        return true;
     analysis_accuracy mean = {0};
     add_sparseness(results, &(analysis_cases){ANALYSIS_OUTAGES, run_ids, NULL, 0},
                    "failure_outage_mean", &mean);
@@ -256,11 +268,16 @@ analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *ru
     if (isnan(mean))
         return (analysis_accuracy){0};
     analysis_accuracy a = {.censored = is_censored(results, run_ids, row, means)};
-    a.lower_bound = a.censored || (strcmp(row->name, "failure_outages") == 0 &&
-                                   has_missed_outages(results, run_ids, means));
-    if (g_regex_match_simple("^failure_outage_(mean|median|p99)", row->name, 0, 0))
+    a.misses_outages =
+        g_regex_match_simple("^failure_(outages|nodes_hit|nodes_unhurt)$", row->name, 0, 0) &&
+        may_miss_outages(results, run_ids, means);
+    /* Missed outages make the count of nodes without loss too high, and the others too low. */
+    a.lower_bound = a.censored || (a.misses_outages && !g_str_has_suffix(row->name, "_unhurt"));
+    if (g_regex_match_simple("^failure_outage_(mean|median|p99)", row->name, 0, 0)) {
         add_sparseness(results, &(analysis_cases){ANALYSIS_OUTAGES, run_ids, row->of_class, 0},
                        row->name, &a);
+        a.lower_bound = a.lower_bound || (mean == 0 && analysis_nodes_were_idle(results, run_ids));
+    }
     /* The mean omits failed reassignments, so a mean of 0 s is only a lower bound if any failed. */
     if (mean == 0 && strcmp(row->name, "outage_mean") == 0 &&
         is_censored(results, run_ids, analysis_metric_row_find("outage_max"), means))

@@ -24,7 +24,9 @@ typedef struct analysis_accuracy {
      * start and the end of an outage are each detected late, at the node's next packet, so the
      * measured duration can be too short or too long. */
     double coarse_s;
-    double shortfall_s;         /* see analysis_outage_shortfall_s */
+    double downward_bias_s;     /* see analysis_outage_bias_s */
+    /* The value counts outages or nodes, and some outages probably fell between two packets. */
+    bool misses_outages;
     /* The value is censored, or the nodes send so rarely that their outages appear too short. */
     bool lower_bound;
     /* A censored Kaplan-Meier estimate is no strict bound, and can be too high by this much. It is
@@ -45,7 +47,9 @@ analysis_accuracy analysis_runs_accuracy(analysis_results *results, const analys
 const char *analysis_bound_words(const analysis_accuracy *accuracy);
 /* Is the value a lower bound, or an outage duration whose resolution is poor (coarse_s)? */
 bool analysis_is_inexact(const analysis_accuracy *accuracy);
-/* Returns only its member `censored`. */
+/* Is the value a duration of which only the lower bound 0 is known? */
+bool analysis_is_unknown(const analysis_accuracy *accuracy);
+/* Returns only the member `censored` of analysis_runs_accuracy. */
 bool analysis_runs_are_censored(analysis_results *results, const analysis_runs *runs,
                                 const analysis_metric_row *row);
 /* Returns only its member `lower_bound`. */

@@ -25,11 +25,10 @@ analysis_order analysis_order_of(const analysis_metric_row *row, const analysis_
     const double size = fabs(difference);
     if (size < fmax(lower->accuracy.unresolved_below_s, higher->accuracy.unresolved_below_s))
         return ANALYSIS_ORDER_UNRESOLVED;
-    if (size < fmax(fmax(lower->accuracy.coarse_s, lower->accuracy.shortfall_s),
+    if (size < fmax(fmax(lower->accuracy.coarse_s, lower->accuracy.downward_bias_s),
                     sparseness_bias_s(row, lower, higher)))
         return ANALYSIS_ORDER_COARSE;
-    const bool is_unknown = lower->accuracy.lower_bound && lower->accuracy.in_place_of_zero;
-    if (lower->accuracy.censored || is_unknown)
+    if (lower->accuracy.censored || analysis_is_unknown(&lower->accuracy))
         return ANALYSIS_ORDER_CENSORED;
     return size < higher->accuracy.overshoot_s ? ANALYSIS_ORDER_ESTIMATED : ANALYSIS_ORDER_KNOWN;
 }

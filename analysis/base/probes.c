@@ -91,37 +91,50 @@ double analysis_coarse_resolution_s(analysis_results *r, const char *ids, const 
     "(SELECT * FROM outage WHERE run_id IN (%s)" \
     " AND run_id NOT IN (SELECT run_id FROM (" UNRESOLVED_RUNS ")))"
 
-/* SQL: the rows of table `metric` that give the unobserved time of the runs %s (twice), with the
- * mean outage of the same nodes. The start of an outage is detected about as late as its end is
- * early, so the outage may be too short by twice that time. */
-#define SHORTFALLS \
-    "(SELECT run_id, u.name, 2 * u.value AS shortfall_s, m.value AS mean_s FROM metric u" \
+/* SQL: the estimated downward bias of the mean outage, beside that mean. There is one row for each
+ * of the runs %s (twice), and one more for each class of nodes. An idle node reveals the start of
+ * its outage late and the end early, each time by about failure_unobserved_time. */
+#define DOWNWARD_BIASES \
+    "(SELECT run_id, u.name, 2 * u.value AS downward_bias_s, m.value AS mean_s FROM metric u" \
     " JOIN metric m USING (run_id) WHERE run_id IN (%s) AND u.node_id IS NULL AND u.value >= 0" \
     " AND u.name GLOB 'failure_unobserved_time*' AND m.node_id IS NULL" \
     " AND m.name = replace(u.name, 'failure_unobserved_time', 'failure_outage_mean')" \
     " AND run_id NOT IN (SELECT run_id FROM (" UNRESOLVED_RUNS ")))"
-#define SHORTFALL_MATTERS "avg(shortfall_s) > avg(mean_s) / 20"
+#define BIAS_MATTERS "avg(downward_bias_s) > avg(mean_s) / 20"
 
-double analysis_outage_shortfall_s(analysis_results *r, const analysis_cases *outages)
+double analysis_outage_bias_s(analysis_results *r, const analysis_cases *outages)
 {
     if (!analysis_has_table(r, "outage"))
         return 0;
     char *name = sqlite3_mprintf(outages->of_class ? "'failure_unobserved_time@%q'"
                                                    : "'failure_unobserved_time'",
                                  outages->of_class);
-    const double shortfall_s = analysis_number(r,
-        "SELECT iif(" SHORTFALL_MATTERS ", avg(shortfall_s), 0) FROM " SHORTFALLS
+    const double downward_bias_s = analysis_number(r,
+        "SELECT iif(" BIAS_MATTERS ", avg(downward_bias_s), 0) FROM " DOWNWARD_BIASES
         " WHERE name = %s", outages->run_ids, outages->run_ids, name);
     sqlite3_free(name);
-    return shortfall_s;
+    return downward_bias_s;
 }
 
-/* Does some configuration have such a shortfall, in all nodes or in one class? */
-static bool has_outage_shortfall(analysis_results *r, const char *ids)
+/* Is the mean outage of some configuration biased in this way, in all nodes or in one class? */
+static bool has_biased_outages(analysis_results *r, const char *ids)
 {
     return analysis_has_table(r, "outage") && analysis_any(r,
-        "SELECT 1 FROM " SHORTFALLS " JOIN run USING (run_id) GROUP BY policy, config_sha256, name"
-        " HAVING " SHORTFALL_MATTERS, ids, ids);
+        "SELECT 1 FROM " DOWNWARD_BIASES " JOIN run USING (run_id)"
+        " GROUP BY policy, config_sha256, name HAVING " BIAS_MATTERS, ids, ids);
+}
+
+bool analysis_nodes_were_idle(analysis_results *r, const char *ids)
+{
+    return analysis_any(r,
+        "SELECT 1 FROM (SELECT total(value) FILTER (WHERE name = 'failure_nodes_idle') AS idle,"
+        "  total(value) FILTER (WHERE name = 'failure_nodes_unhurt') AS unhurt,"
+        "  total(value) FILTER (WHERE name = 'failure_nodes_hit') AS hit"
+        "  FROM metric JOIN run USING (run_id) WHERE run_id IN (%s) AND node_id IS NULL"
+        "  AND name IN ('failure_nodes_idle', 'failure_nodes_unhurt', 'failure_nodes_hit')"
+        "  AND run_id NOT IN (SELECT run_id FROM (" SAMPLED_RUNS "))"
+        "  GROUP BY policy, config_sha256)"
+        " WHERE idle > unhurt / 2 AND idle > hit / 20", ids, ids);
 }
 
 /* SQL: more than a fifth of a group of outages have length 0, because the node lost one packet and
@@ -187,8 +200,9 @@ static const char *sparse_traffic_note(analysis_results *r, const char *ids)
                               "longer or shorter than shown, by about %s. For a finer "
                               "resolution, add a [traffic NAME] section with model = cbr and "
                               "probe = on", analysis_format_seconds(gap_s));
-    return has_outage_shortfall(r, ids) || has_untimed_outages(r, ids)
-        ? silent_nodes_note("send rarely") : NULL;
+    if (has_biased_outages(r, ids) || has_untimed_outages(r, ids))
+        return silent_nodes_note("send rarely");
+    return analysis_nodes_were_idle(r, ids) ? silent_nodes_note("were idle at the failure") : NULL;
 }
 
 /* Joins two notes, either of which may be NULL. */

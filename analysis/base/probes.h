@@ -40,7 +40,12 @@ double analysis_coarse_resolution_s(analysis_results *results, const char *ids, 
 /* Returns about how much the mean of these outages may be too short because their nodes were idle
  * (failure_unobserved_time), in seconds. Returns 0 if that is at most 5 % of the mean. It covers
  * all failures of the runs. */
-double analysis_outage_shortfall_s(analysis_results *results, const analysis_cases *outages);
+double analysis_outage_bias_s(analysis_results *results, const analysis_cases *outages);
+
+/* Were most nodes without loss idle when their agent failed (failure_nodes_idle), under some policy
+ * of these runs? It returns false if they are fewer than 5 % of the nodes hit, and for outages that
+ * were measured in fluid mode. */
+bool analysis_nodes_were_idle(analysis_results *results, const char *ids);
 
 /* Do more than a fifth of these outages consist of one lost packet, and so count as 0 s? */
 bool analysis_outages_are_untimed(analysis_results *results, const analysis_cases *outages);

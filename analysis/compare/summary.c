@@ -85,7 +85,8 @@ static const row failure_rows[] = {
     {"failure_outages", true}, {"failure_outages_unfinished", true}, {"failure_outage_mean", true},
     {"failure_outage_median", true}, {"failure_outage_p99", true},
     {"failure_outage_gap", true}, {"failure_unobserved_time", false}, {"failure_nodes_hit", true},
-    {"failure_nodes_unhurt", true}, {"survivors_peak_to_mean_load", true},
+    {"failure_nodes_unhurt", true}, {"failure_nodes_idle", false},
+    {"survivors_peak_to_mean_load", true},
     {"return_share_time", true}, {"returns_without_share", false}, {"return_overshoot", true},
     {"storm_bu_per_s", true}, {"storm_queue_packets", true},
 };

@@ -38,10 +38,9 @@ void analysis_plot_tell_transient(analysis_plot *p)
 
 void analysis_plot_tell_downtime(analysis_plot *p)
 {
-    g_autoptr(GPtrArray) hazards = analysis_hazard_notes(p->results, p->ids);
-    ANALYSIS_EACH(const char, note, hazards)
-        if (g_pattern_match_simple("*, " ANALYSIS_LATE_DRAIN, note))
-            analysis_plot_warn(p, "%c%s", g_ascii_toupper(*note), note + 1);
+    g_autoptr(GPtrArray) late_drains = analysis_late_drain_notes(p->results, p->ids);
+    ANALYSIS_EACH(const char, note, late_drains)
+        analysis_plot_warn(p, "%c%s", g_ascii_toupper(*note), note + 1);
     if (!analysis_has_table(p->results, "failure"))
         return;
     const double early = analysis_number(p->results,

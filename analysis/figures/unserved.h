@@ -23,8 +23,9 @@ void analysis_unserved_draw(analysis_plot *plot, const analysis_unserved *unserv
 /* Returns a query of run ?1 for the periods (node, began, ended; in ms) in which the lane counts a
  * node as rejected. An agent may still have a binding for the node. g_free. */
 char *analysis_rejected_periods_sql(analysis_results *results, int64_t run_id);
-/* Without a node history, only the end of its outage shows that a rejected node has returned to its
- * previous agent. Returns true if such a period may therefore include a download's backoff. */
+/* Returns true if those periods may be too long. That is so if the run has downloads but no node
+ * history: a period then ends with the node's outage, which lasts until the download retransmits,
+ * even if the node has returned to its previous agent earlier. */
 bool analysis_waits_include_backoff(analysis_results *results, int64_t run_id);
 /* Adds a note if the lanes may count nodes that a draining agent's node count includes too. */
 void analysis_unserved_tell_overlap(analysis_plot *plot, const analysis_unserved *unserved);

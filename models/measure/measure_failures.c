@@ -27,6 +27,7 @@ void model_failures_new(model_measure *m)
     f->agents = g_new0(agent_failures, m->setup.n_agents);
     f->by_id = g_hash_table_new(NULL, NULL);
     f->hit = g_hash_table_new(NULL, NULL);
+    f->active = g_hash_table_new(NULL, NULL);
     f->outages = g_array_new(FALSE, FALSE, sizeof(model_outage));
     f->gaps = g_array_new(FALSE, FALSE, sizeof(int64_t));
     for (uint32_t i = 0; i < s->n_nodes; i++)
@@ -52,6 +53,7 @@ void model_failures_free(model_measure *m)
     g_free(f->agents);
     g_hash_table_destroy(f->by_id);
     g_hash_table_destroy(f->hit);
+    g_hash_table_destroy(f->active);
     g_array_unref(f->outages);
     g_array_unref(f->gaps);
     g_free(f);

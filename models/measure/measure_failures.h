@@ -15,6 +15,9 @@ typedef struct failed {
     uint32_t groups;                /* a bit for each group whose master the agent was */
     uint32_t nodes_hit;             /* nodes that lost a packet because of the failure */
     uint32_t bound_hit;             /* nodes_hit that were registered with the agent */
+    /* Of nodes_bound, those that have lost no packet so far, although they sent or were sent one in
+     * the first second of the failure. */
+    uint32_t bound_active;
     int64_t last_loss_ns;           /* see the metric recovery_time; 0: no packet was lost */
     /* Its orphans are the nodes, measured or not, that were registered with the agent and still
      * need another one. */
@@ -37,9 +40,10 @@ typedef struct failed {
 
 typedef struct outage {
     int64_t began_ns, last_ns;      /* when the first and the last packet were lost */
-    /* These are when the router last began to hold a packet for address resolution, and when a
-     * packet was last lost or held before that. Both are 0 if it has held none. */
-    int64_t held_ns, before_held_ns;
+    /* The router holds packets during address resolution. This is the arrival time of the latest
+     * such packet, or 0 if there was none. */
+    int64_t held_ns;
+    int64_t before_held_ns;         /* time of the last lost or held packet before held_ns */
     uint32_t failure;               /* number of the failure; 0: there is no outage now */
     bool served;                    /* the node has registered since the last packet was lost */
     bool is_waiting;                /* a transfer has lost a packet, and will retransmit */
@@ -103,6 +107,7 @@ struct failures {
     agent_failures *agents;
     GHashTable *by_id;              /* entity of an agent -> index + 1 */
     GHashTable *hit;                /* set of failure << 32 | node that was hit */
+    GHashTable *active;             /* the same kind of set, for the nodes of bound_active */
     GArray *outages;                /* model_outage */
     /* int64_t, ns: from an outage's last loss until a packet was sent that arrived */
     GArray *gaps;
@@ -123,7 +128,7 @@ void model_failures_bound(model_measure *m, uint32_t node, uint32_t agent);
 /* A packet was lost, perhaps by a failure. is_by_old_agent: see model_measure_lost_by_move. */
 void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packet, unsigned cause,
                          bool is_by_old_agent);
-/* The router holds a flow's packet for address resolution. */
+/* Call this when the router queues a data packet to wait for address resolution. */
 void model_failures_held(model_measure *m, const sim_packet *packet);
 /* The arguments are those of model_measure_delivered. */
 void model_failures_recovered(model_measure *m, const sim_packet *packet, uint32_t via);

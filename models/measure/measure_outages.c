@@ -279,16 +279,36 @@ static uint32_t failure_of_signalling(model_measure *m, uint32_t node)
 
 /* ---- Begin and end ------------------------------------------------------------------------ */
 
+static gpointer failure_and_node(uint32_t failure, uint32_t node)
+{
+    return GSIZE_TO_POINTER(failure * (UINT64_C(1) << 32) + node);
+}
+
 /* Counts a node once for each failure. */
 static void count_hit(struct failures *f, uint32_t node, uint32_t failure)
 {
     failed *x = model_failed(f, failure);
     const node_failures *n = &f->nodes[node];
-    const uint64_t key = failure * (UINT64_C(1) << 32) + node;
-    if (!g_hash_table_add(f->hit, GSIZE_TO_POINTER(key)))
+    if (!g_hash_table_add(f->hit, failure_and_node(failure, node)))
         return;
     x->nodes_hit++;
     x->bound_hit += was_bound(n, x, failure);
+    x->bound_active -= g_hash_table_remove(f->active, failure_and_node(failure, node)) ? 1 : 0;
+}
+
+/* A packet of the node that was sent at sent_ns has arrived. If the node's agent had just failed,
+ * the node was active at the time, so its traffic would have revealed an interruption. */
+static void count_active(struct failures *f, uint32_t node, int64_t sent_ns)
+{
+    for (uint32_t failure = f->all->len; failure > 0; failure--) {
+        failed *x = model_failed(f, failure);
+        if (sent_ns - x->began_ns > PAUSE_NS)
+            return;
+        const gpointer key = failure_and_node(failure, node);
+        if (sent_ns >= x->began_ns && was_bound(&f->nodes[node], x, failure) &&
+            !g_hash_table_contains(f->hit, key) && g_hash_table_add(f->active, key))
+            x->bound_active++;
+    }
 }
 
 /* When the application was last seen to send. */
@@ -458,9 +478,10 @@ void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packe
         o->is_waiting = model_transfers_is_incomplete(flow);
 }
 
-/* The router holds packets for a failed agent for seconds before it drops them (RFC 4861 section
- * 7.2.2), so a pause between losses does not show that the application is idle. A packet that ends
- * a real pause is ignored, since service may have returned during the pause. */
+/* The router queues packets for a failed agent for seconds before it drops them (RFC 4861 section
+ * 7.2.2). No loss occurs in that time, so a queued packet counts as activity of the application.
+ * If the application was idle before the packet, the outage is not extended, because service may
+ * have returned in the meantime. */
 void model_failures_held(model_measure *m, const sim_packet *packet)
 {
     const uint32_t end = m->setup.flow_ends[packet->flow];
@@ -480,6 +501,7 @@ void model_failures_recovered(model_measure *m, const sim_packet *packet, uint32
     if (end == NOT_COUNTED)
         return;
     m->failures->baseline.delivered += m->failures->all->len == 0;
+    count_active(m->failures, end / 2, packet->created_ns);
     node_failures *n = &m->failures->nodes[end / 2];
     outage *o = &n->direction[end % 2];
     if (n->is_stranded && via < m->setup.n_agents) {

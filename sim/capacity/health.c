@@ -176,7 +176,9 @@ static bool tolerates_full_queues(const capacity_policy *p, double loss)
 /* Is the mean so inaccurate that the true value may violate a limit which the mean meets? */
 static bool may_exceed(const analysis_requirement *r, double mean, analysis_accuracy accuracy)
 {
-    return accuracy.censored || !analysis_requirement_allows(r, mean + accuracy.coarse_s);
+    const double error = fmax(accuracy.coarse_s, accuracy.downward_bias_s);
+    return accuracy.censored || analysis_is_unknown(&accuracy) ||
+           !analysis_requirement_allows(r, mean + error);
 }
 
 /* A metric that meets an upper limit although its value is only a lower bound, or NULL. Loss is
