@@ -13,8 +13,8 @@
 /* A condition on table `note`: a drain ended long after drain-time. */
 #define ANALYSIS_IS_LATE_DRAIN "text GLOB 'a drain took over*'"
 
-/* A condition on table `note`. These are the notes of models/hazards.c, and that of models/world.c
- * about nodes that a reassignment leaves without an agent. */
+/* A condition on table `note`. These are the notes of models/hazard_notes.c, and that of
+ * models/world.c about nodes that a reassignment leaves without an agent. */
 #define ANALYSIS_IS_HAZARD                                                                  \
     "(text GLOB 'reassignments were ordered*' OR text GLOB 'home agent discovery stalled*'" \
     " OR text GLOB 'the start may bias*' OR text GLOB 'the results are unreliable*'"        \

@@ -1,0 +1,288 @@
+/* Notes on conditions that distort a policy's results and that no metric shows.
+ * analysis/base/hazards.h recognises these notes by their beginnings.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <string.h>
+
+#include "models/config/config_failures.h"
+#include "models/config/config_ipsec.h"
+#include "models/config/config_system.h"
+#include "models/config/narrow_backhaul.h"
+#include "models/config/start.h"
+#include "models/config/support.h"
+#include "models/config/support_conditions.h"
+#include "models/hazards.h"
+#include "models/measure/overload.h"
+#include "models/systems/haha_host.h"
+#include "models/systems/virtual.h"
+
+/* Load reports have 32 bits for the capacity in kbit/s. */
+static bool has_clipped_capacity(const model_world *w)
+{
+    const model_settings *s = w->run.settings;
+    bool is_used = s->policy_class->policy->advertises_load &&
+                   (w->run.tuning.advertise_capacity ||
+                    w->run.tuning.queue_signal == MIP6_SIGNAL_RATE);
+    for (uint32_t i = 0; is_used && i < s->n_agents; i++)
+        if (model_settings_server(s, &s->agents[i].own).capacity_bps / 1000 > UINT32_MAX)
+            return true;
+    return false;
+}
+
+static void rounding_note(const model_world *w, void (*line)(void *user, const char *text),
+                          void *user)
+{
+    const model_rounding worst = model_flows_rounding(w->flows);
+    if (ABS(worst.error) <= 0.005)
+        return;
+    g_autofree char *text = g_strdup_printf(
+        "packet gaps are rounded to whole nanoseconds, so flows of [traffic%s%s] send up to "
+        "%.1f %% %s than their rate: spread the traffic over more nodes, or use larger packets",
+        *worst.section->name ? " " : "", worst.section->name, 100 * ABS(worst.error),
+        worst.error > 0 ? "more" : "less");
+    line(user, text);
+}
+
+/* A policy whose reassignments fail looks like one that sees no reason to act. Returns false if
+ * most of them succeed. */
+static bool failed_reassignments_note(const model_world *w,
+                                      void (*line)(void *user, const char *text), void *user)
+{
+    enum { FEWEST = 3 };
+    const model_failed_moves failed = model_measure_failed_moves(w->measure);
+    if (failed.all < FEWEST || 2 * failed.all <= failed.attempts)
+        return false;
+    mip6_mn_config node;
+    model_settings_mn_config(w->run.settings, &node);
+    if (2 * failed.by_admission > failed.all)
+        line(user, "reassignments were ordered, but most were refused: the new agent had reached "
+                   "its limit of bindings (status 130). See home-agents.max-bindings");
+    else if (2 * failed.by_dad <= failed.all)
+        line(user, "reassignments were ordered, but most failed: the new agent refused the node or "
+                   "did not reply. Table `event` has each refusal and timeout");
+    else if (node.return_after_dad)     /* world.c has the note on nodes that give up instead */
+        line(user, "reassignments were ordered, but most were refused: the old agent defends the "
+                   "address, so duplicate address detection fails at the new one (status 134). "
+                   "Try policy.handover = yield, or home-link.dad = off");
+    return true;
+}
+
+/* What keeps the oracle from being the ideal that a reader takes it for; or NULL. */
+static const char *oracle_limitation(const model_hazards *z, bool is_bypassed)
+{
+    const model_settings *s = z->world->run.settings;
+    if (model_has_ipsec_payload(s) && z->lost_to_ipsec > 0)
+        return "the oracle is no ideal reference here: it reassigns nodes without their security "
+               "associations, so they lose packets. Set ipsec.payload = off for it";
+    if (is_bypassed)
+        return "the oracle is no ideal reference here: it also balances the traffic that bypasses "
+               "the agents. Use the metric peak_load_lpt instead";
+    return NULL;
+}
+
+static void bypass_notes(const model_hazards *z, void (*line)(void *user, const char *text),
+                         void *user)
+{
+    enum { FEW = 20 };              /* fewer than one in so many packets */
+    const bool is_bypassed = z->direct > 0 && z->direct * FEW >= z->delivered;
+    if (is_bypassed)
+        line(user, "delays are those of tunnelled packets only: they omit the packets that "
+                   "bypassed the agents, by route optimisation or at home");
+    const char *limitation = z->world->oracle ? oracle_limitation(z, is_bypassed) : NULL;
+    if (limitation)
+        line(user, limitation);
+}
+
+/* The warm-up to recommend if the first registration was delay_ns later than expected. With
+ * exponential backoff, the last node can be twice as late. The delay differs between replications,
+ * so the result is then rounded up to 30 s, and they usually print the same note. */
+static int64_t advised_warm_up_s(const model_hazards *z, int64_t delay_ns)
+{
+    const int64_t step_s = delay_ns > 0 ? 30 : 1;
+    return ((z->started_ns + 2 * delay_ns - 1) / (step_s * SIM_SECOND_NS) + 1) * step_s;
+}
+
+/* The router holds the packets of a node until it has registered, and then sends them at once. */
+static void late_start_note(const model_hazards *z, void (*line)(void *user, const char *text),
+                            void *user)
+{
+    enum { LEAST_PACKETS = 20, NEGLIGIBLE_PART = 50 };
+    const model_settings *s = z->world->run.settings;
+    /* By default nodes start after three advertisement intervals, which a sweep may lengthen. A
+     * run without a warm-up may be meant to show its start, so only a long idle time counts. */
+    const int64_t start_ns = model_settings_start_ns(s);
+    /* The first registration can come much later, as when nodes wait for the election of VRRP. */
+    const int64_t delay_ns = MAX(z->first_registered_ns - (start_ns + 2 * SIM_SECOND_NS), 0);
+    const bool starts_late = s->scenario->warm_up_ns > 0
+        ? start_ns + delay_ns + SIM_SECOND_NS > s->scenario->warm_up_ns
+        : start_ns > s->scenario->duration_ns / NEGLIGIBLE_PART;
+    const bool has_queue = z->starting_queue >= LEAST_PACKETS &&
+                           z->starting_queue >= 2 * z->later_queue;
+    if (!starts_late && !has_queue)
+        return;
+    g_autofree char *text = g_strdup_printf(
+        "the start may bias the results: %s%s%s. Set scenario.warm-up = %" G_GINT64_FORMAT
+        " s or more",
+        starts_late ? "the measurement begins before the first nodes register, so mean loads "
+                      "include idle time and the loss includes their wait" : "",
+        starts_late && has_queue ? "; " : "",
+        has_queue ? "the longest queue formed while the first nodes were registering, which "
+                    "raises peak queue and delay" : "",
+        advised_warm_up_s(z, starts_late ? delay_ns : 0));
+    line(user, text);
+}
+
+/* Notes on losses whose recorded cause points away from their remedy. */
+static void loss_notes(const model_hazards *z, void (*line)(void *user, const char *text),
+                       void *user)
+{
+    enum { FEWEST = 20 };
+    const model_settings *s = z->world->run.settings;
+    if (z->outwaited >= FEWEST && 2 * z->outwaited > z->lost)
+        line(user, "most lost packets were delayed by over 1 s, and missed a node that had moved "
+                   "or left meanwhile. To avoid that, remove the overload that delays them");
+    if (z->overflowed >= FEWEST && 10 * z->overflowed > z->lost &&
+        s->system->kind == MODEL_SYSTEM_ACTIVE_STANDBY && s->system->groups < s->n_agents)
+        line(user, "the queue of a master overflowed, and standbys forward nothing. To share the "
+                   "load, use more groups, as in the policy active-standby:2");
+}
+
+/* Under haha, a takeover from a working agent looks like a deliberate reassignment. */
+static void false_takeover_note(const model_world *w, void (*line)(void *user, const char *text),
+                                void *user)
+{
+    const model_settings *s = w->run.settings;
+    bool any = false;
+    for (uint32_t i = 0; s->system->kind == MODEL_SYSTEM_HAHA && i < s->n_agents; i++)
+        any = any || model_haha_count(&w->places.agents[i]).false_alarms > 0;
+    if (any && !s->home_agents->signalling_priority)
+        line(user, "an agent declared a working peer down, which starts a takeover of its nodes. "
+                   "If full queues drop the agents' hello messages, set "
+                   "home-agents.signalling-priority = on");
+}
+
+/* With `placement = cells`, successive sessions get successive cells. A rule that gives them
+ * successive agents then pairs certain cells with certain agents. */
+static bool has_cycles_in_phase(const model_settings *s)
+{
+    const sim_variant *policy = s->policy->variant;
+    const sim_key *rule = sim_key_find(policy->keys, policy->n_keys, "rule");
+    if (!s->sites || !model_settings_by_cell(s) || s->mobile_nodes->session_ns == 0 || !rule ||
+        !rule->choices)
+        return false;
+    int64_t choice;
+    memcpy(&choice, (const char *)s->policy->variant_data + rule->offset, sizeof choice);
+    return strcmp(rule->choices[choice], "round-robin") == 0;
+}
+
+/* Each virtual agent has a binding cache of its own, with the limit of its host. */
+static void group_limit_note(const model_settings *s, void (*line)(void *user, const char *text),
+                             void *user)
+{
+    bool has_limit = false;
+    for (uint32_t i = 0; i < s->n_agents; i++)
+        has_limit = has_limit || s->agents[i].own.max_bindings > 0;
+    if (has_limit && s->system->kind == MODEL_SYSTEM_ACTIVE_STANDBY && s->system->groups > 1)
+        line(user, "max-bindings limits each VRRP group, not each agent, so the master of several "
+                   "groups can exceed it. To keep agents within a limit, divide it by the most "
+                   "groups that one agent may serve, or use a single group");
+}
+
+static void hang_notes(const model_hazards *z, void (*line)(void *user, const char *text),
+                       void *user)
+{
+    if (z->defended > 0)
+        line(user, "a hung agent defended the addresses of its nodes, so other agents rejected "
+                   "them (status 134), however soon the failure was detected. If your anchors do "
+                   "no duplicate address detection, set home-link.dad = off");
+    if (z->taken_while_hung > 0)
+        line(user, "a hung agent heard no hello messages, so it took over nodes of working peers "
+                   "and dropped their packets. If a hung agent of yours would start no takeover, "
+                   "use kind = crash");
+}
+
+/* A draining agent stops only when its last node has left, so its downtime depends on the policy.
+ * Even a normal drain exceeds drain-time, because the agent keeps forwarding for a while after the
+ * last reassignment. SLACK_S allows for that. */
+static void long_drain_note(const model_world *w, void (*line)(void *user, const char *text),
+                            void *user)
+{
+    enum { SLACK_S = 30 };
+    bool is_late = false;
+    for (uint32_t i = 0; i < w->places.n_agents; i++) {
+        const model_faults *faults = &w->places.agents[i].faults;
+        is_late = is_late || faults->longest_drain_ns > SLACK_S * SIM_SECOND_NS +
+                             model_settings_drain_ns(w->run.settings, faults->settings);
+    }
+    if (is_late)
+        line(user, "a drain took over 30 s longer than drain-time, because some nodes found no "
+                   "other agent or did not reply. The agent kept serving them, which shortened its "
+                   "downtime and may lower the loss. For a fixed downtime, use kind = crash");
+}
+
+/* Two limitations of the model of heartbeats in models/systems/control_plane.c. */
+static void heartbeat_notes(const model_hazards *z, void (*line)(void *user, const char *text),
+                            void *user)
+{
+    enum { FEWEST = 20 };
+    if (z->late_full_tables > 0 && z->world->run.settings->n_classes > 1)
+        line(user, MODEL_UNRELIABLE "heartbeats tell all nodes of a failure at once, so the names "
+                   "of their classes decide which nodes get the last free bindings. Repeat the "
+                   "runs with several values of --tie-shuffle");
+    if (z->stranded >= FEWEST)
+        line(user, "heartbeats do not report an agent that stops after a drain, so the nodes that "
+                   "stayed with it had to wait for their own timeouts. For the outage that "
+                   "failure-detection would give them, use kind = crash");
+}
+
+void model_hazards_notes(const model_hazards *z, void (*line)(void *user, const char *text),
+                         void *user)
+{
+    enum { NEGLIGIBLE = 20 };       /* fewer than one dropped message in so many reassignments */
+    const bool most_fail = failed_reassignments_note(z->world, line, user);
+    if (!most_fail && z->dropped_switches > 0 && z->dropped_switches * NEGLIGIBLE >= z->switches)
+        line(user, "reassignments were ordered, but lost or delayed: full queues dropped the "
+                   "agents' own switch messages, at least one for every 20 reassignments. Set "
+                   "home-agents.signalling-priority = on");
+    /* With active-standby the takeover ends the stall, and neither key has an effect on it. */
+    if (z->stalled_discoveries > 0 &&
+        z->world->run.settings->mobile_nodes->discovery == MODEL_DISCOVERY_ANYCAST &&
+        z->world->run.settings->system->kind != MODEL_SYSTEM_ACTIVE_STANDBY)
+        line(user, "home agent discovery stalled: the router's neighbour cache sent anycast "
+                   "requests to a failed agent. If your anchors have no anycast address, set "
+                   "mobile-nodes.discovery = direct");
+    const model_mobile_nodes_config *nodes = z->world->run.settings->mobile_nodes;
+    if (z->full_tables > 0 && nodes->session_ns > 0 && !nodes->session_goodbye)
+        line(user, "agents refused sessions at max-bindings, which also counts the stale bindings "
+                   "of ended sessions; node counts do not. To free them sooner, shorten "
+                   "mobile-nodes.lifetime, or set mobile-nodes.session-goodbye = on");
+    else if (z->full_tables > 0)
+        line(user, "agents refused sessions at max-bindings. A session has no service until an "
+                   "agent accepts it, which adds loss, or else delays its downloads. To admit "
+                   "every session at once, raise max-bindings or add agents");
+    group_limit_note(z->world->run.settings, line, user);
+    long_drain_note(z->world, line, user);
+    hang_notes(z, line, user);
+    heartbeat_notes(z, line, user);
+    if (has_clipped_capacity(z->world))
+        line(user, "the policy takes capacities above 4,295 Gbit/s for 4,295 Gbit/s, so its "
+                   "results are wrong: divide all capacities and rates by ten");
+    if (has_cycles_in_phase(z->world->run.settings))
+        line(user, MODEL_UNRELIABLE "sessions get both their cells and their agents round-robin, "
+                   "which can tie the sessions of a site to certain agents. Set "
+                   "mobility.placement = uniform, or use assign:random");
+    loss_notes(z, line, user);
+    false_takeover_note(z->world, line, user);
+    bypass_notes(z, line, user);
+    rounding_note(z->world, line, user);
+    const char *start = model_start_note(z->world->run.settings);
+    if (start)
+        line(user, start);
+    else
+        late_start_note(z, line, user);
+    model_backhaul_warnings(z->world->run.settings, line, user);
+    model_support_warnings(z->world->run.settings, line, user);
+    model_weaknesses counts = z->weaknesses;
+    counts.worst_overload = model_measure_worst_overload(z->world->measure);
+    model_weaknesses_notes(&counts, &z->world->places, line, user);
+}

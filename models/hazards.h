@@ -1,0 +1,33 @@
+/* What hazards.c counts during a run, and hazard_notes.c reports afterwards.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "models/weaknesses.h"
+#include "models/world_parts.h"
+
+/* Counts of the time after the warm-up. */
+struct model_hazards {
+    const model_world *world;
+    model_observer_class observer;  /* has the calls for each packet only if the run needs them */
+    int64_t started_ns;             /* when the first nodes have had time to register */
+    int64_t first_registered_ns;    /* 0: no node has registered yet */
+    int64_t first_failure_ns;       /* SIM_NEVER: no agent fails */
+    uint32_t starting_queue;        /* the longest queue before started_ns, in packets */
+    uint32_t later_queue;           /* the longest one after it */
+    uint64_t switches;              /* reassignments that agents have ordered */
+    uint64_t dropped_switches;      /* switch messages that their own queues have dropped */
+    uint64_t stalled_discoveries;   /* requests sent to a failed agent while another one worked */
+    uint64_t full_tables;           /* registrations that an agent has refused for `max-bindings` */
+    uint64_t late_full_tables;      /* those of them after heartbeats have reported a failure */
+    uint64_t defended;              /* registrations that failed DAD while an agent hung */
+    uint64_t taken_while_hung;      /* bindings that a hung agent has taken over under haha */
+    uint64_t stranded;              /* packets of nodes whose agent has drained and stopped */
+    uint64_t lost;                  /* application packets; the next three are among them */
+    uint64_t lost_to_ipsec;         /* dropped by ESP */
+    uint64_t overflowed;            /* dropped at an agent's full queue before any failure */
+    uint64_t outwaited;             /* queued for over a second, and then sent to an old cell */
+    uint64_t delivered, direct;     /* application packets, and those of them that no agent had */
+    model_weaknesses weaknesses;
+    int32_t net_reassignments[];    /* storage for `weaknesses` */
+};
