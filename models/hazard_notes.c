@@ -147,17 +147,39 @@ static void loss_notes(const model_hazards *z, void (*line)(void *user, const ch
                    "load, use more groups, as in the policy active-standby:2");
 }
 
-/* Under haha, a takeover from a working agent looks like a deliberate reassignment. */
-static void false_takeover_note(const model_world *w, void (*line)(void *user, const char *text),
-                                void *user)
+static bool has_false_takeover(const model_world *w)
 {
     const model_settings *s = w->run.settings;
+    const struct model_virtual_agents *virtuals = w->places.virtual_agents;
     bool any = false;
     for (uint32_t i = 0; s->system->kind == MODEL_SYSTEM_HAHA && i < s->n_agents; i++)
         any = any || model_haha_count(&w->places.agents[i]).false_alarms > 0;
-    if (any && !s->home_agents->signalling_priority)
-        line(user, "an agent declared a working peer down, which starts a takeover of its nodes. "
-                   "If full queues drop the agents' hello messages, set "
+    for (uint32_t g = 0; virtuals && g < virtuals->n; g++)
+        any = any || virtuals->groups[g].unprovoked > 0;
+    return any;
+}
+
+/* A takeover from a working agent looks like a deliberate reassignment or a real failover, and a
+ * registration that a full queue delays looks like a slow failover. */
+static void failover_signalling_notes(const model_hazards *z,
+                                      void (*line)(void *user, const char *text), void *user)
+{
+    enum { FEWEST = 10, NEGLIGIBLE = 50 };      /* fewer than one in so many Binding Updates */
+    const model_settings *s = z->world->run.settings;
+    if (s->home_agents->signalling_priority)
+        return;
+    if (has_false_takeover(z->world))
+        line(user, s->system->kind == MODEL_SYSTEM_HAHA
+             ? "an agent declared a working peer down, which starts a takeover of its nodes. If "
+               "full queues drop the agents' hello messages, set "
+               "home-agents.signalling-priority = on"
+             : "an agent declared a working peer down, which starts a false VRRP failover. If "
+               "full queues drop the VRRP advertisements, set "
+               "home-agents.signalling-priority = on");
+    if (z->spoilt_failover_updates >= FEWEST &&
+        z->spoilt_failover_updates * NEGLIGIBLE > z->failover_updates)
+        line(user, "full queues dropped registration messages after a failure, which can "
+                   "prolong outages and let bindings expire. To measure the failover alone, set "
                    "home-agents.signalling-priority = on");
 }
 
@@ -208,12 +230,11 @@ static void long_drain_note(const model_world *w, void (*line)(void *user, const
                             void *user)
 {
     enum { SLACK_S = 30 };
+    const model_policy_data *policy = w->run.settings->policy->variant_data;
+    const int64_t most_ns = policy->tuning.drain_ns + SLACK_S * SIM_SECOND_NS;
     bool is_late = false;
-    for (uint32_t i = 0; i < w->places.n_agents; i++) {
-        const model_faults *faults = &w->places.agents[i].faults;
-        is_late = is_late || faults->longest_drain_ns > SLACK_S * SIM_SECOND_NS +
-                             model_settings_drain_ns(w->run.settings, faults->settings);
-    }
+    for (uint32_t i = 0; i < w->places.n_agents; i++)
+        is_late = is_late || w->places.agents[i].faults.longest_drain_ns > most_ns;
     if (is_late)
         line(user, "a drain took over 30 s longer than drain-time, because some nodes found no "
                    "other agent or did not reply. The agent kept serving them, which shortened its "
@@ -272,7 +293,7 @@ void model_hazards_notes(const model_hazards *z, void (*line)(void *user, const 
                    "which can tie the sessions of a site to certain agents. Set "
                    "mobility.placement = uniform, or use assign:random");
     loss_notes(z, line, user);
-    false_takeover_note(z->world, line, user);
+    failover_signalling_notes(z, line, user);
     bypass_notes(z, line, user);
     rounding_note(z->world, line, user);
     const char *start = model_start_note(z->world->run.settings);
@@ -280,7 +301,10 @@ void model_hazards_notes(const model_hazards *z, void (*line)(void *user, const 
         line(user, start);
     else
         late_start_note(z, line, user);
-    model_backhaul_warnings(z->world->run.settings, line, user);
+    /* The warning blames nodes that are served at other sites, so it needs some. */
+    if (z->world->run.settings->sites &&
+        model_backhauls_crossings(z->world->places.core->backhauls)->far > 0)
+        model_backhaul_warnings(z->world->run.settings, line, user);
     model_support_warnings(z->world->run.settings, line, user);
     model_weaknesses counts = z->weaknesses;
     counts.worst_overload = model_measure_worst_overload(z->world->measure);

@@ -18,6 +18,9 @@ struct model_hazards {
     uint64_t switches;              /* reassignments that agents have ordered */
     uint64_t dropped_switches;      /* switch messages that their own queues have dropped */
     uint64_t stalled_discoveries;   /* requests sent to a failed agent while another one worked */
+    /* Binding Updates from the first failure on: those that agents have received, and those that
+     * their full queues have dropped, or whose acknowledgements they have dropped. */
+    uint64_t failover_updates, spoilt_failover_updates;
     uint64_t full_tables;           /* registrations that an agent has refused for `max-bindings` */
     uint64_t late_full_tables;      /* those of them after heartbeats have reported a failure */
     uint64_t defended;              /* registrations that failed DAD while an agent hung */

@@ -2,6 +2,8 @@
 
 #include "analysis/base/hazards.h"
 
+#include "analysis/base/links.h"
+
 /* `condition` selects rows of table `note`. */
 static GPtrArray *selected_hazards(analysis_results *r, const char *ids, const char *condition)
 {
@@ -32,7 +34,11 @@ static GPtrArray *selected_hazards(analysis_results *r, const char *ids, const c
 
 GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
 {
-    return selected_hazards(r, ids, ANALYSIS_IS_HAZARD);
+    GPtrArray *notes = selected_hazards(r, ids, ANALYSIS_IS_HAZARD);
+    const char *links = analysis_overloaded_links_note(r, ids);
+    if (links)
+        g_ptr_array_add(notes, g_strdup(links));
+    return notes;
 }
 
 GPtrArray *analysis_late_drain_notes(analysis_results *r, const char *ids)

@@ -24,7 +24,7 @@
     " OR text GLOB 'max-bindings limits each VRRP group*'"                                  \
     " OR text GLOB 'heartbeats do not report*' OR " ANALYSIS_IS_LATE_DRAIN                  \
     " OR text GLOB 'an agent declared a working peer*'"                                     \
-    " OR text GLOB 'a hung agent *'"                                                        \
+    " OR text GLOB 'a hung agent *' OR text GLOB 'full queues dropped registration*'"       \
     " OR text GLOB 'most lost packets*' OR text GLOB 'the queue of a master*'"              \
     " OR text GLOB 'the policy takes capacities*' OR text GLOB 'packet gaps are rounded*')"
 
@@ -46,7 +46,7 @@ enum { ANALYSIS_MOST_NAMED_POINTS = 3 };    /* of a sweep, in a note on some of 
 
 /* The hazards of these runs ("1, 2"). Each begins with the runs that have it: "under fair, " if all
  * runs of that policy do, or else "in 3 of 20 runs under fair, ". If these are only a few points
- * of a sweep, it names them too. */
+ * of a sweep, it names them too. The last one may be analysis_overloaded_links_note. */
 GPtrArray *analysis_hazard_notes(analysis_results *results, const char *ids);
 /* Like analysis_hazard_notes, but only for drains that ended late. */
 GPtrArray *analysis_late_drain_notes(analysis_results *results, const char *ids);

@@ -17,9 +17,9 @@ const char *analysis_probe_note(analysis_results *results, const char *ids);
  * traffic, returns a note that says so and gives the remedy, without a final full stop. Otherwise
  * NULL. */
 const char *analysis_unmeasured_outages_note(analysis_results *results, const char *ids);
-/* Returns analysis_unmeasured_outages_note together with any of three further warnings: packets
- * were too sparse to time the outages, fluid mode cannot resolve the outages, or a VRRP failback
- * caused some of them. */
+/* Returns analysis_unmeasured_outages_note together with any of these warnings: packets were too
+ * sparse to time the outages, fluid mode cannot resolve the outages, a VRRP failback caused some of
+ * them, or some began in the warm-up. */
 const char *analysis_outage_accuracy_note(analysis_results *results, const char *ids);
 /* The note for every table that has a mean outage: analysis_outage_totals_note, followed by
  * analysis_outage_accuracy_note. */

@@ -8,6 +8,7 @@
 #include "analysis/base/format.h"
 #include "analysis/base/hazards.h"
 #include "analysis/base/idle_failure.h"
+#include "analysis/base/links.h"
 #include "analysis/base/losses.h"
 #include "analysis/base/omitted.h"
 #include "analysis/base/outage_mix.h"
@@ -50,6 +51,13 @@ void analysis_plot_tell_downtime(analysis_plot *p)
     if (early > 0)
         analysis_plot_warn(p, "In %.0f run%s, an agent is already down or draining when the "
                               "warm-up ends", early, early == 1 ? "" : "s");
+}
+
+void analysis_plot_tell_links(analysis_plot *p)
+{
+    const char *note = analysis_overloaded_links_note(p->results, p->ids);
+    if (note)
+        analysis_plot_warn(p, "%c%s", g_ascii_toupper(*note), note + 1);
 }
 
 void analysis_plot_tell_load_method(analysis_plot *p)

@@ -11,6 +11,7 @@
 #include "analysis/base/format.h"
 #include "analysis/explain/explain.h"
 #include "analysis/base/json.h"
+#include "analysis/base/links.h"
 #include "analysis/base/losses.h"
 #include "analysis/base/probes.h"
 #include "analysis/figures/plot_draw.h"
@@ -80,13 +81,9 @@ static const struct {
                    " WHERE run_id = ?1 AND " ANALYSIS_REJECTED_AT_LIMIT " ORDER BY t_ns"},
     {"overloads", "SELECT node_id AS agent, began_ns / 1000000 AS began, ended_ns / 1000000 AS"
                   " ended, round(peak_load, 3) AS peak FROM overload WHERE run_id = ?1"},
-    {"links", "SELECT CASE name WHEN 'home_link_load' THEN 'the busiest port of the home link'"
-              "  WHEN 'access_load' THEN 'the busiest access link'"
-              "  WHEN 'correspondent_load' THEN 'the busiest link of a correspondent'"
-              "  ELSE 'the backhaul of site ' || substr(name, instr(name, '@') + 1) END AS name,"
-              " round(value, 3) AS peak FROM metric WHERE run_id = ?1 AND value > 0"
-              " AND (name GLOB 'backhaul_load@*' OR name IN ('home_link_load', 'access_load',"
-              "  'correspondent_load')) ORDER BY value DESC, 1"},
+    {"links", "SELECT " ANALYSIS_LINK_WORDS " AS name, round(value, 3) AS peak FROM metric"
+              " WHERE run_id = ?1 AND value > 0 AND " ANALYSIS_IS_LINK_LOAD
+              " ORDER BY value DESC, 1"},
     {"outages", "SELECT mn_id AS node, direction, began_ns / 1000000 AS began,"
                 " ended_ns / 1000000 AS ended, censored FROM outage WHERE run_id = ?1"
                 " ORDER BY began_ns"},

@@ -1,0 +1,28 @@
+/* The loads of links. Metrics of queues and loads describe agents alone, so a reader must be told
+ * if the bottleneck is a link. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/base/results.h"
+
+/* SQL: a row of table `metric` has the load of a link in its busiest period. */
+#define ANALYSIS_IS_LINK_LOAD \
+    "(name GLOB 'backhaul_load@*' OR name IN ('home_link_load', 'access_load'," \
+    " 'correspondent_load'))"
+/* SQL: the link of such a row, as a noun phrase. */
+#define ANALYSIS_LINK_WORDS \
+    "CASE name WHEN 'home_link_load' THEN 'the busiest port of the home link'" \
+    " WHEN 'access_load' THEN 'the busiest access link'" \
+    " WHEN 'correspondent_load' THEN 'the busiest link of a correspondent'" \
+    " ELSE 'the backhaul of site ' || substr(name, instr(name, '@') + 1) END"
+
+/* Is this metric, which may be that of one site, the load of a link rather than of agents? */
+bool analysis_is_link_load(const char *metric);
+
+/* Returns the load of the busiest link of each of these runs ("1, 2"), averaged over the runs. It
+ * is 0 if no link has a `rate`. */
+double analysis_busiest_link_load(analysis_results *results, const char *ids);
+
+/* If links were overloaded in these runs, returns a note that names them, in lower case and without
+ * a final full stop. Otherwise NULL. Do not free it. */
+const char *analysis_overloaded_links_note(analysis_results *results, const char *ids);
