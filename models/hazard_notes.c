@@ -241,6 +241,38 @@ static void long_drain_note(const model_world *w, void (*line)(void *user, const
                    "downtime and may lower the loss. For a fixed downtime, use kind = crash");
 }
 
+/* Does a quarter of the refresh interval have most of the Binding Updates before the failure? */
+static bool refreshes_are_in_phase(const model_hazards *z)
+{
+    enum { FEWEST = 10, MOST_PERCENT = 70 };
+    uint64_t all = 0, in_quarter = 0;
+    for (int i = 0; i < MODEL_REFRESH_PHASES; i++) {
+        all += z->updates_by_phase[i];
+        in_quarter = MAX(in_quarter, z->updates_by_phase[i] +
+                                     z->updates_by_phase[(i + 1) % MODEL_REFRESH_PHASES]);
+    }
+    return all >= FEWEST && 100 * in_quarter > MOST_PERCENT * all;
+}
+
+/* Without redundancy or heartbeats, a node notices a failure at its next refresh. Nodes that start
+ * together keep refreshing together, so no replication averages over the time until then. */
+static void refresh_phase_note(const model_hazards *z, void (*line)(void *user, const char *text),
+                               void *user)
+{
+    const model_settings *s = z->world->run.settings;
+    bool has_sudden_failure = false;
+    for (const model_failure *f = s->failures; f && f < s->failures + s->n_failures; f++)
+        has_sudden_failure |= f->kind != MODEL_FAILURE_LEAVE &&
+                              f->at_ns > z->first_registered_ns &&
+                              f->at_ns < s->scenario->duration_ns;
+    if (has_sudden_failure && s->system->kind == MODEL_SYSTEM_NONE && !z->world->heartbeats &&
+        refreshes_are_in_phase(z))
+        line(user, "nodes refreshed their bindings in phase, so outages depend on the time from "
+                   "the failure to the next common refresh. To spread the refreshes, lengthen "
+                   "mobile-nodes.start-window to the refresh interval, and let the warm-up and "
+                   "the failure come after it");
+}
+
 /* Two limitations of the model of heartbeats in models/systems/control_plane.c. */
 static void heartbeat_notes(const model_hazards *z, void (*line)(void *user, const char *text),
                             void *user)
@@ -284,6 +316,7 @@ void model_hazards_notes(const model_hazards *z, void (*line)(void *user, const 
     group_limit_note(z->world->run.settings, line, user);
     long_drain_note(z->world, line, user);
     hang_notes(z, line, user);
+    refresh_phase_note(z, line, user);
     heartbeat_notes(z, line, user);
     if (has_clipped_capacity(z->world))
         line(user, "the policy takes capacities above 4,295 Gbit/s for 4,295 Gbit/s, so its "

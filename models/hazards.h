@@ -6,6 +6,8 @@
 #include "models/weaknesses.h"
 #include "models/world_parts.h"
 
+enum { MODEL_REFRESH_PHASES = 8 };
+
 /* Counts of the time after the warm-up. */
 struct model_hazards {
     const model_world *world;
@@ -21,6 +23,9 @@ struct model_hazards {
     /* Binding Updates from the first failure on: those that agents have received, and those that
      * their full queues have dropped, or whose acknowledgements they have dropped. */
     uint64_t failover_updates, spoilt_failover_updates;
+    /* Binding Updates before the first failure, warm-up included, by the part of the refresh
+     * interval in which they arrived. */
+    uint64_t updates_by_phase[MODEL_REFRESH_PHASES];
     uint64_t full_tables;           /* registrations that an agent has refused for `max-bindings` */
     uint64_t late_full_tables;      /* those of them after heartbeats have reported a failure */
     uint64_t defended;              /* registrations that failed DAD while an agent hung */

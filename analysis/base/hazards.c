@@ -49,3 +49,8 @@ GPtrArray *analysis_late_drain_notes(analysis_results *r, const char *ids)
         return g_ptr_array_new();
     return selected_hazards(r, ids, ANALYSIS_IS_LATE_DRAIN);
 }
+
+GPtrArray *analysis_outage_hazard_notes(analysis_results *r, const char *ids)
+{
+    return selected_hazards(r, ids, ANALYSIS_IS_OUTAGE_HAZARD);
+}

@@ -66,11 +66,16 @@ static const char *outage_total_text(analysis_results *r, sqlite3_stmt *row)
         : analysis_print("%s%s%s", bound, value, idle);
 }
 
-const char *analysis_outage_totals_note(analysis_results *r, const char *ids, int64_t failure)
+typedef struct outage_totals {
+    const char *sentence;       /* gives the totals; NULL if no outages are mixed or repeated */
+    bool is_mixed, is_repeated;
+} outage_totals;
+
+static outage_totals read_outage_totals(analysis_results *r, const char *ids, int64_t failure)
 {
     if (!analysis_has_table(r, "outage") ||
         !analysis_any(r, "SELECT 1 FROM outage WHERE run_id IN (%s)", ids))
-        return NULL;
+        return (outage_totals){0};
     g_autoptr(sqlite3_stmt) s = query_outage_totals(r, ids, failure);
     g_autoptr(GString) values = g_string_new(NULL);
     bool is_mixed = false, is_repeated = false;
@@ -91,14 +96,32 @@ const char *analysis_outage_totals_note(analysis_results *r, const char *ids, in
         label = analysis_column(s, TOTALS_LABEL);
     }
     if (configurations == 0)
-        return NULL;
+        return (outage_totals){0};
     g_string_append(values, label);
     if (configurations > MOST_CONFIGURATIONS)
         g_string_append_printf(values, "; and likewise in %d more (see view outages)",
                                configurations - MOST_CONFIGURATIONS);
-    return analysis_print("Outage statistics pool %s%s%s. Mean total outage time per affected "
-                          "node, direction and failure: %s. Use these totals instead of the mean "
-                          "outage", is_mixed ? "unlike failures" : "",
-                          is_mixed && is_repeated ? " and " : "",
-                          is_repeated ? "repeated outages of the same nodes" : "", values->str);
+    return (outage_totals){analysis_print("Mean total outage time per affected node, direction and "
+                                          "failure: %s", values->str), is_mixed, is_repeated};
+}
+
+const char *analysis_outage_totals_note(analysis_results *r, const char *ids, int64_t failure)
+{
+    const outage_totals totals = read_outage_totals(r, ids, failure);
+    if (!totals.sentence)
+        return NULL;
+    return analysis_print("Outage statistics pool %s%s%s. %s. Use these totals instead of the mean "
+                          "outage", totals.is_mixed ? "unlike failures" : "",
+                          totals.is_mixed && totals.is_repeated ? " and " : "",
+                          totals.is_repeated ? "repeated outages of the same nodes" : "",
+                          totals.sentence);
+}
+
+const char *analysis_repeated_outages_note(analysis_results *r, const char *ids)
+{
+    const outage_totals totals = read_outage_totals(r, ids, 0);
+    if (!totals.is_repeated)
+        return NULL;
+    return analysis_print("A failure caused repeated outages of the same nodes, and each counts "
+                          "separately. %s", totals.sentence);
 }

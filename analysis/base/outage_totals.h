@@ -11,3 +11,6 @@
  * `failure` is 0, it covers only the failure with that number. */
 const char *analysis_outage_totals_note(analysis_results *results, const char *ids,
                                         int64_t failure);
+/* The same for a display that shows each kind of failure separately, and has no mean. It is NULL
+ * unless nodes had repeated outages. */
+const char *analysis_repeated_outages_note(analysis_results *results, const char *ids);

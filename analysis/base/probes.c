@@ -2,9 +2,9 @@
 
 #include "analysis/base/probes.h"
 
-#include "analysis/base/failback.h"
 #include "analysis/base/format.h"
 #include "analysis/base/idle_failure.h"
+#include "analysis/base/outage_scope.h"
 #include "analysis/base/outage_totals.h"
 
 const char *analysis_probe_note(analysis_results *r, const char *ids)
@@ -255,22 +255,16 @@ const char *analysis_unmeasured_outages_note(analysis_results *r, const char *id
     return both_notes(attribution_note(r, ids), missed_failure_note(r, ids));
 }
 
-static const char *early_outages_note(analysis_results *r, const char *ids)
-{
-    const bool any = analysis_has_table(r, "outage") && analysis_any(r,
-        "SELECT 1 FROM run_param p CROSS JOIN failure f USING (run_id) WHERE run_id IN (%s)"
-        " AND key = 'scenario.warm-up' AND began_ns < 1e9 * quantity(value) AND EXISTS"
-        " (SELECT 1 FROM outage o WHERE o.run_id = f.run_id AND o.failure = f.failure"
-        "  AND o.began_ns < 1e9 * quantity(p.value))", ids);
-    return any ? "Outages include those that began in the warm-up, whereas the loss excludes that "
-                 "time. To count both, let the agent fail after scenario.warm-up" : NULL;
-}
-
 /* Says what the outages omit, and what they include besides the failure itself. */
 static const char *outage_scope_note(analysis_results *r, const char *ids)
 {
-    return both_notes(analysis_unmeasured_outages_note(r, ids),
-                      both_notes(analysis_failback_note(r, ids), early_outages_note(r, ids)));
+    const char *const notes[] = {
+        analysis_unmeasured_outages_note(r, ids), analysis_failback_note(r, ids),
+        analysis_early_outages_note(r, ids), analysis_new_sessions_note(r, ids)};
+    const char *all = NULL;
+    for (size_t i = 0; i < G_N_ELEMENTS(notes); i++)
+        all = both_notes(all, notes[i]);
+    return all;
 }
 
 const char *analysis_outage_accuracy_note(analysis_results *r, const char *ids)

@@ -18,8 +18,8 @@ const char *analysis_probe_note(analysis_results *results, const char *ids);
  * NULL. */
 const char *analysis_unmeasured_outages_note(analysis_results *results, const char *ids);
 /* Returns analysis_unmeasured_outages_note together with any of these warnings: packets were too
- * sparse to time the outages, fluid mode cannot resolve the outages, a VRRP failback caused some of
- * them, or some began in the warm-up. */
+ * sparse to time the outages, fluid mode cannot resolve the outages, or they include some that the
+ * failover did not cause (outage_scope.h). */
 const char *analysis_outage_accuracy_note(analysis_results *results, const char *ids);
 /* The note for every table that has a mean outage: analysis_outage_totals_note, followed by
  * analysis_outage_accuracy_note. */

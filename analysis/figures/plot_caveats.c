@@ -91,7 +91,7 @@ void analysis_plot_tell_probes(analysis_plot *p)
         analysis_plot_warn(p, "%s", note);
 }
 
-void analysis_plot_tell_outage_totals(analysis_plot *p)
+static void tell_outage_totals(analysis_plot *p)
 {
     const char *note = analysis_outage_totals_note(p->results, p->ids, 0);
     if (note)
@@ -105,7 +105,7 @@ void analysis_plot_tell_metric(analysis_plot *p, const char *metric)
         if (g_hash_table_add(policies, (gpointer)runs->policy))
             analysis_plot_tell_idle_failure(p, runs);
     if (analysis_is_outage_duration(metric))
-        analysis_plot_tell_outage_totals(p);
+        tell_outage_totals(p);
     if (g_str_has_prefix(metric, "failure_"))
         analysis_plot_tell_probes(p);
     if (strcmp(metric, "peak_queue_packets") == 0 &&
@@ -123,8 +123,8 @@ void analysis_plot_tell_stalls(analysis_plot *p, const char *metric)
 {
     if (p->subject->loss_misranks &&
         (g_str_has_prefix(metric, "loss_ratio") || g_str_has_prefix(metric, "lost_packets")))
-        analysis_plot_subtitle(p, "Stalled downloads lose few packets: some runs with less loss "
-                                  "have slower downloads");
+        analysis_plot_subtitle(p, "Stalled downloads lose few packets: the loss hides that some "
+                                  "runs have much slower downloads");
 }
 
 void analysis_plot_tell_unscaled(analysis_plot *p, const char *what)

@@ -169,7 +169,7 @@ class Run {
     stateText(agent, t) {
         const absence = this.absenceAt(agent, t), load = this.loadText(agent, t);
         if (absence === 'drain')
-            return this.servesAny(agent, t) ? `draining, ${load}` : 'drained';
+            return this.servesAny(agent, t) ? `${load}, draining` : 'drained';
         if (absence === 'failed')
             return {hang: 'hung', isolate: 'isolated'}[this.failures.kind[this.failureAt(agent, t)]] ?? absence;
         return absence ?? (agent.capacity ? `${load} of ${agent.capacity_text}` : load);

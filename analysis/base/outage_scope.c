@@ -1,0 +1,53 @@
+/* See outage_scope.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/base/outage_scope.h"
+
+#include "analysis/base/format.h"
+
+/* The event `group-given-up` is recorded only when the interim master receives the recovered
+ * agent's VRRP advertisement. Outages that begin up to 1 s earlier also belong to the failback. */
+const char *analysis_failback_note(analysis_results *r, const char *ids)
+{
+    const bool has_outages = analysis_has_table(r, "outage") && analysis_any(r,
+        "WITH back AS MATERIALIZED (SELECT run_id, failure, ended_ns,"
+        "  (SELECT min(t_ns) FROM event e WHERE e.run_id = f.run_id AND mn_id IS NULL"
+        "   AND e.kind = 'group-given-up' AND t_ns >= f.ended_ns) AS at_ns"
+        "  FROM failure f WHERE run_id IN (SELECT run_id FROM metric WHERE run_id IN (%s)"
+        "   AND name = 'takeovers' AND value > 0))"
+        " SELECT 1 FROM back CROSS JOIN outage o USING (run_id, failure)"
+        " WHERE began_ns > max(back.ended_ns, at_ns - 1e9)", ids);
+    return has_outages ? "Outages include those at a VRRP failback, which may be much shorter or "
+                         "longer. To exclude them, set system.preempt = off" : NULL;
+}
+
+const char *analysis_early_outages_note(analysis_results *r, const char *ids)
+{
+    const bool any = analysis_has_table(r, "outage") && analysis_any(r,
+        "SELECT 1 FROM run_param p CROSS JOIN failure f USING (run_id) WHERE run_id IN (%s)"
+        " AND key = 'scenario.warm-up' AND began_ns < 1e9 * quantity(value) AND EXISTS"
+        " (SELECT 1 FROM outage o WHERE o.run_id = f.run_id AND o.failure = f.failure"
+        "  AND o.began_ns < 1e9 * quantity(p.value))", ids);
+    return any ? "Outages include those that began in the warm-up, whereas the loss excludes that "
+                 "time. To count both, let the agent fail after scenario.warm-up" : NULL;
+}
+
+const char *analysis_new_sessions_note(analysis_results *r, const char *ids)
+{
+    if (!analysis_has_table(r, "outage"))
+        return NULL;
+    /* A run that recorded no registrations does not tell which sessions were new. */
+    g_autofree char *shares = analysis_text(r,
+        "WITH runs AS MATERIALIZED (SELECT run_id FROM run_param p WHERE run_id IN (%s)"
+        "  AND key = 'mobile-nodes.session-length' AND quantity(value) > 0"
+        "  AND EXISTS (SELECT 1 FROM outage o WHERE o.run_id = p.run_id)),"
+        " first AS MATERIALIZED (SELECT run_id, mn_id, min(t_ns) AS t_ns FROM event"
+        "  WHERE run_id IN runs AND kind = 'registered' GROUP BY run_id, mn_id),"
+        " outages AS (SELECT policy, coalesce(began_ns < first.t_ns, 1) AS is_new,"
+        "  (ended_ns - began_ns) / 1e9 AS seconds FROM outage JOIN run USING (run_id)"
+        "  LEFT JOIN first USING (run_id, mn_id) WHERE run_id IN (SELECT run_id FROM first))"
+        " SELECT group_concat(part, '; ') FROM (SELECT printf('%%.0f %%%% of the outage time under"
+        " %%s', 100 * total(seconds * is_new) / total(seconds), policy) AS part FROM outages"
+        "  GROUP BY policy HAVING total(seconds * is_new) > total(seconds) / 10)", ids);
+    return shares ? analysis_print("Outages include the waits of new sessions for their first "
+                                   "registration, which is no failover (%s)", shares) : NULL;
+}
