@@ -2,7 +2,7 @@
 
 #include "analysis/base/hazards.h"
 
-#include "analysis/base/links.h"
+#include "analysis/base/bottlenecks.h"
 
 /* `condition` selects rows of table `note`. */
 static GPtrArray *selected_hazards(analysis_results *r, const char *ids, const char *condition)
@@ -35,9 +35,7 @@ static GPtrArray *selected_hazards(analysis_results *r, const char *ids, const c
 GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
 {
     GPtrArray *notes = selected_hazards(r, ids, ANALYSIS_IS_HAZARD);
-    const char *links = analysis_overloaded_links_note(r, ids);
-    if (links)
-        g_ptr_array_add(notes, g_strdup(links));
+    g_ptr_array_extend_and_steal(notes, analysis_bottleneck_notes(r, ids));
     return notes;
 }
 

@@ -50,7 +50,7 @@ enum { ANALYSIS_MOST_NAMED_POINTS = 3 };    /* of a sweep, in a note on some of 
 
 /* The hazards of these runs ("1, 2"). Each begins with the runs that have it: "under fair, " if all
  * runs of that policy do, or else "in 3 of 20 runs under fair, ". If these are only a few points
- * of a sweep, it names them too. The last one may be analysis_overloaded_links_note. */
+ * of a sweep, it names them too. The notes of analysis_bottleneck_notes follow. */
 GPtrArray *analysis_hazard_notes(analysis_results *results, const char *ids);
 /* Like analysis_hazard_notes, but only for drains that ended late. */
 GPtrArray *analysis_late_drain_notes(analysis_results *results, const char *ids);

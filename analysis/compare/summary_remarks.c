@@ -4,6 +4,7 @@
 #include "analysis/compare/summary.h"
 
 #include "analysis/base/agent_tables.h"
+#include "analysis/base/bottlenecks.h"
 #include "analysis/base/censoring.h"
 #include "analysis/base/defaults.h"
 #include "analysis/base/each.h"
@@ -50,6 +51,7 @@ static void put_summary_notes(analysis_results *r, const char *ids, const analys
 {
     enum { MAX_NOTES = 12 };
     g_autoptr(GPtrArray) notes = analysis_notes(r, ids);
+    g_ptr_array_extend_and_steal(notes, analysis_bottleneck_notes(r, ids));
     for (guint i = notes->len; style->told && i-- > 0;)
         if (g_hash_table_find(style->told, is_end_of_note, g_ptr_array_index(notes, i)))
             g_ptr_array_remove_index(notes, i);

@@ -190,6 +190,7 @@ static void put_json_nodes(const analysis_agent_story *story, const char *member
         analysis_json_begin(out, 4, NULL, '{');
         analysis_json_text(out, "node", n->name);
         analysis_json_number(out, "bps", n->bps);
+        analysis_json_number(out, "pps", n->pps);
         analysis_json_number(out, "since_s", n->since_s);
         analysis_json_number(out, "left_s", n->left_s);
         analysis_json_text(out, "stay", n->stay);

@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "analysis/base/agent_limit.h"
+#include "analysis/base/bottlenecks.h"
 #include "analysis/base/format.h"
 #include "analysis/base/hazards.h"
 #include "analysis/base/idle_failure.h"
-#include "analysis/base/links.h"
 #include "analysis/base/losses.h"
 #include "analysis/base/omitted.h"
 #include "analysis/base/outage_mix.h"
@@ -53,10 +53,10 @@ void analysis_plot_tell_downtime(analysis_plot *p)
                               "warm-up ends", early, early == 1 ? "" : "s");
 }
 
-void analysis_plot_tell_links(analysis_plot *p)
+void analysis_plot_tell_bottlenecks(analysis_plot *p)
 {
-    const char *note = analysis_overloaded_links_note(p->results, p->ids);
-    if (note)
+    g_autoptr(GPtrArray) notes = analysis_bottleneck_notes(p->results, p->ids);
+    ANALYSIS_EACH(const char, note, notes)
         analysis_plot_warn(p, "%c%s", g_ascii_toupper(*note), note + 1);
 }
 

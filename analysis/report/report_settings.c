@@ -128,17 +128,21 @@ static void put_varied_key(analysis_page *page, const char *key)
     analysis_page_put(page, ". ");
 }
 
-/* A sweep with constraints does not run every combination of its values. */
+/* A sweep with constraints does not run every combination of its values. Only runs that have all
+ * the keys count. A policy may lack the keys of another policy, so the result can be 0. */
 static guint count_combinations(const analysis_page *page, const GPtrArray *keys)
 {
     g_autoptr(GHashTable) all = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     ANALYSIS_EACH(const analysis_runs, runs, page->groups) {
-        GString *values = g_string_new(NULL);
+        g_autoptr(GString) values = g_string_new(NULL);
+        bool has_all = true;
         ANALYSIS_EACH(const char, key, keys) {
             g_autofree char *value = analysis_parameter(page->results, runs, key);
             g_string_append_printf(values, "%s\n", value ? value : "");
+            has_all = has_all && value;
         }
-        g_hash_table_add(all, g_string_free(values, FALSE));
+        if (has_all)
+            g_hash_table_add(all, g_strdup(values->str));
     }
     return g_hash_table_size(all);
 }
@@ -167,9 +171,10 @@ void analysis_report_cases(analysis_page *page)
     g_autoptr(GPtrArray) keys = varied_keys(page), policies = policies_with(page, NULL);
     ANALYSIS_EACH(const char, key, keys)
         put_varied_key(page, key);
-    if (keys->len > 1)
+    const guint combinations = keys->len > 1 ? count_combinations(page, keys) : 0;
+    if (combinations > 1)
         analysis_page_put(page, "The runs covered %u combinations of these values. ",
-                          count_combinations(page, keys));
+                          combinations);
     analysis_page_put(page, "We evaluated the %s ", policies->len > 1 ? "policies" : "policy");
     put_policy_list(page, policies);
     analysis_page_put(page, ". ");

@@ -7,11 +7,11 @@
 
 #include "analysis/base/agent_limit.h"
 #include "analysis/base/attacks.h"
+#include "analysis/base/bottlenecks.h"
 #include "analysis/base/decisions.h"
 #include "analysis/base/format.h"
 #include "analysis/explain/explain.h"
 #include "analysis/base/json.h"
-#include "analysis/base/links.h"
 #include "analysis/base/losses.h"
 #include "analysis/base/probes.h"
 #include "analysis/figures/plot_draw.h"

@@ -193,7 +193,7 @@ function agentStory(data, run, name, t) {
         element('p', {}, `Now: ${rate(agent.rate[i] ?? 0)}${busy}, ${queued}${plural(nodes.length, 'node')}`),
         ...(rejected ? [element('p', {}, `Rejected at max-bindings so far: ${plural(rejected, 'registration')}`)] : []),
         ...listUnder('Failures and drains', failures),
-        ...listUnder('Its heaviest nodes now',
+        ...listUnder('Its nodes with the highest bit rate now',
                      heaviest(run, nodes, now).slice(0, 6).map(([bps, node]) => [chooser('node', node), ' ' + rate(bps)])),
         ...listUnder('Overload periods (load over the preceding 10 s)', overloads(data, run, agent)),
     ];

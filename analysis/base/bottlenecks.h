@@ -1,5 +1,5 @@
-/* The loads of links. Metrics of queues and loads describe agents alone, so a reader must be told
- * if the bottleneck is a link. SPDX-License-Identifier: GPL-3.0-or-later */
+/* Bottlenecks that the queues and loads of agents do not show: links, and the processing of IKE.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
 
@@ -23,6 +23,8 @@ bool analysis_is_link_load(const char *metric);
  * is 0 if no link has a `rate`. */
 double analysis_busiest_link_load(analysis_results *results, const char *ids);
 
-/* If links were overloaded in these runs, returns a note that names them, in lower case and without
- * a final full stop. Otherwise NULL. Do not free it. */
-const char *analysis_overloaded_links_note(analysis_results *results, const char *ids);
+/* Returns a note for each kind of such bottleneck in these runs. The notes begin in lower case, and
+ * have no final full stop. */
+GPtrArray *analysis_bottleneck_notes(analysis_results *results, const char *ids);
+/* Appends the same notes to `text`, as sentences. */
+void analysis_bottlenecks_append(analysis_results *results, const char *ids, GString *text);
