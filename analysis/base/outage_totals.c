@@ -2,9 +2,12 @@
 
 #include "analysis/base/outage_totals.h"
 
+#include <string.h>
+
 #include "analysis/base/format.h"
 #include "analysis/base/idle_failure.h"
 #include "analysis/base/metrics.h"
+#include "analysis/base/outage_scope.h"
 #include "analysis/base/probes.h"
 
 enum { MOST_CONFIGURATIONS = 6 };
@@ -27,12 +30,15 @@ static sqlite3_stmt *query_outage_totals(analysis_results *r, const char *ids, i
         "  FROM run WHERE run_id IN (%s)),"
         " varied AS MATERIALIZED (SELECT DISTINCT key FROM used JOIN run_param USING (run_id)"
         "  WHERE run_id = first_run GROUP BY policy, key HAVING min(value) <> max(value)),"
+        " " ANALYSIS_FAILBACKS ","
         " cases AS (SELECT run_id, failure, count(*) AS n, max(censored) AS censored,"
-        "  total(ended_ns - began_ns) / 1e9 AS seconds FROM outage WHERE run_id IN (%s)"
-        "  AND ?1 IN (0, failure) GROUP BY run_id, failure, mn_id, direction),"
-        " of_runs AS (SELECT run_id, kind, avg(n) AS n, avg(seconds) AS seconds,"
-        "  max(censored) AS censored, min(%s) AS idle"
-        "  FROM cases JOIN failure f USING (run_id, failure) GROUP BY run_id, kind),"
+        "  coalesce(began_ns > failback_ns, 0) AS is_failback,"
+        "  total(ended_ns - began_ns) / 1e9 AS seconds FROM outage"
+        "  LEFT JOIN failbacks USING (run_id, failure) WHERE run_id IN (%s)"
+        "  AND ?1 IN (0, failure) GROUP BY run_id, failure, mn_id, direction, is_failback),"
+        " of_runs AS (SELECT run_id, iif(is_failback, 'failback', kind) AS kind, avg(n) AS n,"
+        "  avg(seconds) AS seconds, max(censored) AS censored, min(%s) AS idle"
+        "  FROM cases JOIN failure f USING (run_id, failure) GROUP BY 1, 2),"
         " of_kinds AS (SELECT first_run, policy, kind, avg(n) AS n, avg(seconds) AS seconds,"
         "  max(censored) AS censored, min(idle) AS idle,"
         "  (SELECT group_concat(value, ', ') FROM run_param p"
@@ -47,7 +53,7 @@ static sqlite3_stmt *query_outage_totals(analysis_results *r, const char *ids, i
         "  iif(kind = 'leave', 'drain', kind), seconds, censored, is_mixed, is_repeated, idle"
         " FROM judged WHERE EXISTS (SELECT 1 FROM judged j WHERE (j.is_mixed OR j.is_repeated)"
         "  AND coalesce(j.point = judged.point, 1)) ORDER BY first_run, 3",
-        ids, ids, analysis_idle_failure_sql(r), ANALYSIS_TRIFLE_PERCENT);
+        ids, ids, ids, analysis_idle_failure_sql(r), ANALYSIS_TRIFLE_PERCENT);
 }
 
 /* Returns "31.4 s", or "hang 31.4 s" if the kind is needed to tell the values apart. */
@@ -68,7 +74,7 @@ static const char *outage_total_text(analysis_results *r, sqlite3_stmt *row)
 
 typedef struct outage_totals {
     const char *sentence;       /* gives the totals; NULL if no outages are mixed or repeated */
-    bool is_mixed, is_repeated;
+    bool is_mixed, is_repeated, has_failback;
 } outage_totals;
 
 static outage_totals read_outage_totals(analysis_results *r, const char *ids, int64_t failure)
@@ -78,7 +84,7 @@ static outage_totals read_outage_totals(analysis_results *r, const char *ids, in
         return (outage_totals){0};
     g_autoptr(sqlite3_stmt) s = query_outage_totals(r, ids, failure);
     g_autoptr(GString) values = g_string_new(NULL);
-    bool is_mixed = false, is_repeated = false;
+    bool is_mixed = false, is_repeated = false, has_failback = false;
     const char *label = "";
     int64_t first_run = -1;
     int configurations = 0;
@@ -87,6 +93,7 @@ static outage_totals read_outage_totals(analysis_results *r, const char *ids, in
         first_run = sqlite3_column_int64(s, TOTALS_FIRST_RUN);
         is_mixed = is_mixed || sqlite3_column_int(s, TOTALS_IS_MIXED);
         is_repeated = is_repeated || sqlite3_column_int(s, TOTALS_IS_REPEATED);
+        has_failback = has_failback || strcmp(analysis_column(s, TOTALS_KIND), "failback") == 0;
         configurations += is_next;
         if (configurations > MOST_CONFIGURATIONS)
             continue;
@@ -102,7 +109,8 @@ static outage_totals read_outage_totals(analysis_results *r, const char *ids, in
         g_string_append_printf(values, "; and likewise in %d more (see view outages)",
                                configurations - MOST_CONFIGURATIONS);
     return (outage_totals){analysis_print("Mean total outage time per affected node, direction and "
-                                          "failure: %s", values->str), is_mixed, is_repeated};
+                                          "failure: %s", values->str),
+                           is_mixed, is_repeated, has_failback};
 }
 
 const char *analysis_outage_totals_note(analysis_results *r, const char *ids, int64_t failure)
@@ -110,8 +118,9 @@ const char *analysis_outage_totals_note(analysis_results *r, const char *ids, in
     const outage_totals totals = read_outage_totals(r, ids, failure);
     if (!totals.sentence)
         return NULL;
+    const char *mixed = totals.has_failback ? "failovers and failbacks" : "unlike failures";
     return analysis_print("Outage statistics pool %s%s%s. %s. Use these totals instead of the mean "
-                          "outage", totals.is_mixed ? "unlike failures" : "",
+                          "outage", totals.is_mixed ? mixed : "",
                           totals.is_mixed && totals.is_repeated ? " and " : "",
                           totals.is_repeated ? "repeated outages of the same nodes" : "",
                           totals.sentence);
@@ -121,7 +130,7 @@ const char *analysis_repeated_outages_note(analysis_results *r, const char *ids)
 {
     const outage_totals totals = read_outage_totals(r, ids, 0);
     if (!totals.is_repeated)
-        return NULL;
+        return totals.has_failback ? totals.sentence : NULL;
     return analysis_print("A failure caused repeated outages of the same nodes, and each counts "
                           "separately. %s", totals.sentence);
 }

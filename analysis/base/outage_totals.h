@@ -7,10 +7,11 @@
 
 /* If failures of several kinds caused the outages of these runs, or nodes commonly had several
  * outages from one failure, returns a note with the mean total outage time per node, direction and
- * failure, by configuration and kind. Otherwise NULL. The note has no final full stop. Unless
- * `failure` is 0, it covers only the failure with that number. */
+ * failure, by configuration and kind. Otherwise NULL. A VRRP failback counts as a kind of failure.
+ * The note has no final full stop. Unless `failure` is 0, it covers only the failure with that
+ * number. */
 const char *analysis_outage_totals_note(analysis_results *results, const char *ids,
                                         int64_t failure);
 /* The same for a display that shows each kind of failure separately, and has no mean. It is NULL
- * unless nodes had repeated outages. */
+ * unless nodes had repeated outages, or outages at a VRRP failback. */
 const char *analysis_repeated_outages_note(analysis_results *results, const char *ids);

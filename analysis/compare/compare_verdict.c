@@ -29,11 +29,20 @@ static bool is_count(const analysis_compared *m)
     return m->row->counted && (a->n == 0 || (a->mean == 0 && a->sd == 0));
 }
 
+/* If some runs of the policy have a count of 0 too, the baseline may owe its zeros to chance. */
+static bool may_be_chance(const verdict *v, const analysis_compared *m)
+{
+    bool has_zero = false;
+    for (guint i = 0; i < v->c->pairs->len; i++)
+        has_zero = has_zero || m->cells[v->policy].values[i] == 0;
+    return has_zero && m->cells[0].sample.n > 0 && !analysis_differs(v->c, m, v->policy);
+}
+
 static bool is_cost(const verdict *v, const analysis_compared *m)
 {
     const analysis_sample *b = &m->cells[v->policy].sample;
     return m->judged && is_count(m) && b->n > 0 && b->mean > m->row->negligible
-        && analysis_comparable(v->c, m, v->policy);
+        && analysis_comparable(v->c, m, v->policy) && !may_be_chance(v, m);
 }
 
 static bool stands(const verdict *v, const analysis_compared *m, analysis_standing as)

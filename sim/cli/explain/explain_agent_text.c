@@ -75,6 +75,11 @@ static void add_refuges(const analysis_agent_story *story, GString *out)
         g_string_append_printf(out, " %" G_GINT64_FORMAT " stayed with %s or returned to it, %s.",
                                own->nodes, own->agent,
                                span_words(story->clock_s, own->first_s, own->last_s));
+    const analysis_refuge *late = &f->late_leavers;
+    if (late->nodes > 0)
+        g_string_append_printf(out, " %" G_GINT64_FORMAT " of these then went to other agents, %s.",
+                               late->nodes,
+                               span_words(story->clock_s, late->first_s, late->last_s));
     if (none > 0)
         g_string_append_printf(out, " %" G_GINT64_FORMAT " had not registered with another agent "
                                "when their session or the run ended%s.", none,
