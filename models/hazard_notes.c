@@ -6,6 +6,7 @@
 
 #include "models/config/config_failures.h"
 #include "models/config/config_ipsec.h"
+#include "models/config/config_nodes.h"
 #include "models/config/config_system.h"
 #include "models/config/narrow_backhaul.h"
 #include "models/config/start.h"
@@ -176,8 +177,8 @@ static void failover_signalling_notes(const model_hazards *z,
              : "an agent declared a working peer down, which starts a false VRRP failover. If "
                "full queues drop the VRRP advertisements, set "
                "home-agents.signalling-priority = on");
-    if (z->spoilt_failover_updates >= FEWEST &&
-        z->spoilt_failover_updates * NEGLIGIBLE > z->failover_updates)
+    if (z->dropped_failover_updates >= FEWEST &&
+        z->dropped_failover_updates * NEGLIGIBLE > z->failover_updates)
         line(user, "full queues dropped registration messages after a failure, which can "
                    "prolong outages and let bindings expire. To measure the failover alone, set "
                    "home-agents.signalling-priority = on");
@@ -241,10 +242,24 @@ static void long_drain_note(const model_world *w, void (*line)(void *user, const
                    "downtime and may lower the loss. For a fixed downtime, use kind = crash");
 }
 
-/* Does a quarter of the refresh interval have most of the Binding Updates before the failure? */
+static bool has_only_static_nodes(const model_settings *s)
+{
+    bool all = s->mobile_nodes->session_ns == 0 &&
+               strcmp(s->mobility->variant->name, "static") == 0;
+    for (uint32_t i = 0; i < s->n_classes; i++)
+        all = all && strcmp(s->classes[i].section->variant->name, "static") == 0;
+    return all;
+}
+
+/* Does a quarter of the refresh interval have most of the Binding Updates before the failure? If
+ * less than an interval has passed, that shows a common phase only for nodes that send no other
+ * Binding Updates. */
 static bool refreshes_are_in_phase(const model_hazards *z)
 {
     enum { FEWEST = 10, MOST_PERCENT = 70 };
+    if (z->first_failure_ns - z->first_registered_ns < z->refresh_ms * SIM_MS_NS &&
+        !has_only_static_nodes(z->world->run.settings))
+        return false;
     uint64_t all = 0, in_quarter = 0;
     for (int i = 0; i < MODEL_REFRESH_PHASES; i++) {
         all += z->updates_by_phase[i];
@@ -254,20 +269,27 @@ static bool refreshes_are_in_phase(const model_hazards *z)
     return all >= FEWEST && 100 * in_quarter > MOST_PERCENT * all;
 }
 
+/* A crash loses the bindings, whereas they survive a short hang or isolation. */
+static bool lasts_until_refresh(const model_hazards *z, const model_failure *f)
+{
+    if (f->kind == MODEL_FAILURE_LEAVE || f->at_ns <= z->first_registered_ns ||
+        f->at_ns >= z->world->run.settings->scenario->duration_ns)
+        return false;
+    return f->kind == MODEL_FAILURE_CRASH || f->until_ns - f->at_ns > z->refresh_ms * SIM_MS_NS;
+}
+
 /* Without redundancy or heartbeats, a node notices a failure at its next refresh. Nodes that start
  * together keep refreshing together, so no replication averages over the time until then. */
 static void refresh_phase_note(const model_hazards *z, void (*line)(void *user, const char *text),
                                void *user)
 {
     const model_settings *s = z->world->run.settings;
-    bool has_sudden_failure = false;
+    bool needs_refresh = false;
     for (const model_failure *f = s->failures; f && f < s->failures + s->n_failures; f++)
-        has_sudden_failure |= f->kind != MODEL_FAILURE_LEAVE &&
-                              f->at_ns > z->first_registered_ns &&
-                              f->at_ns < s->scenario->duration_ns;
-    if (has_sudden_failure && s->system->kind == MODEL_SYSTEM_NONE && !z->world->heartbeats &&
+        needs_refresh |= lasts_until_refresh(z, f);
+    if (needs_refresh && s->system->kind == MODEL_SYSTEM_NONE && !z->world->heartbeats &&
         refreshes_are_in_phase(z))
-        line(user, "nodes refreshed their bindings in phase, so outages depend on the time from "
+        line(user, "nodes refresh their bindings in phase, so outages depend on the time from "
                    "the failure to the next common refresh. To spread the refreshes, lengthen "
                    "mobile-nodes.start-window to the refresh interval, and let the warm-up and "
                    "the failure come after it");

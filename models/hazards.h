@@ -8,7 +8,7 @@
 
 enum { MODEL_REFRESH_PHASES = 8 };
 
-/* Counts of the time after the warm-up. */
+/* Counters exclude the warm-up, unless their comment says otherwise. */
 struct model_hazards {
     const model_world *world;
     model_observer_class observer;  /* has the calls for each packet only if the run needs them */
@@ -22,10 +22,11 @@ struct model_hazards {
     uint64_t stalled_discoveries;   /* requests sent to a failed agent while another one worked */
     /* Binding Updates from the first failure on: those that agents have received, and those that
      * their full queues have dropped, or whose acknowledgements they have dropped. */
-    uint64_t failover_updates, spoilt_failover_updates;
+    uint64_t failover_updates, dropped_failover_updates;
     /* Binding Updates before the first failure, warm-up included, by the part of the refresh
      * interval in which they arrived. */
     uint64_t updates_by_phase[MODEL_REFRESH_PHASES];
+    int64_t refresh_ms;             /* that interval; 0 if it differs between classes of nodes */
     uint64_t full_tables;           /* registrations that an agent has refused for `max-bindings` */
     uint64_t late_full_tables;      /* those of them after heartbeats have reported a failure */
     uint64_t defended;              /* registrations that failed DAD while an agent hung */

@@ -14,7 +14,7 @@ double analysis_busiest_link_load(analysis_results *r, const char *ids)
 {
     return analysis_number(r,
         "SELECT coalesce(avg(load), 0) FROM (SELECT max(value) AS load FROM metric"
-        " WHERE run_id IN (%s) AND node_id IS NULL AND " ANALYSIS_IS_LINK_LOAD " GROUP BY run_id)",
+        " WHERE run_id IN (%s) AND node_id IS NULL AND " ANALYSIS_NAMES_LINK " GROUP BY run_id)",
         ids);
 }
 
@@ -26,7 +26,7 @@ static const char *overloaded_links_note(analysis_results *r, const char *ids)
         "  group_concat(printf('%%.0f %%%% under %%s', 100 * load, policy), ', ')) FROM"
         " (SELECT " ANALYSIS_LINK_WORDS " AS link, policy, max(value) AS load"
         "  FROM metric JOIN run USING (run_id) WHERE run_id IN (%s) AND node_id IS NULL"
-        "  AND value > 1.005 AND " ANALYSIS_IS_LINK_LOAD " GROUP BY link, policy)"
+        "  AND value > 1.005 AND " ANALYSIS_NAMES_LINK " GROUP BY link, policy)"
         " GROUP BY link ORDER BY max(load) DESC, link", ids);
     if (links->len == 0)
         return NULL;
@@ -35,8 +35,8 @@ static const char *overloaded_links_note(analysis_results *r, const char *ids)
         g_string_append_printf(names, "%s%s", i > 0 ? ", " : "", (char *)links->pdata[i]);
     if (links->len > MOST_NAMED)
         g_string_append_printf(names, ", and %u more", links->len - MOST_NAMED);
-    return analysis_print("%s overloaded, which the queues and loads of agents do not show: %s. "
-                          "To remove that bottleneck, raise %s `rate`",
+    return analysis_print("%s overloaded in the busiest 10 s, which the queues and loads of agents "
+                          "do not show: %s. To remove that bottleneck, raise %s `rate`",
                           links->len == 1 ? "a link was" : "links were", names->str,
                           links->len == 1 ? "its" : "their");
 }
@@ -70,6 +70,5 @@ void analysis_bottlenecks_append(analysis_results *r, const char *ids, GString *
 {
     g_autoptr(GPtrArray) notes = analysis_bottleneck_notes(r, ids);
     ANALYSIS_EACH(const char, note, notes)
-        g_string_append_printf(text, "%s%c%s.", text->len > 0 ? " " : "", g_ascii_toupper(*note),
-                               note + 1);
+        analysis_append_note(text, note);
 }

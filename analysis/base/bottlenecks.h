@@ -6,7 +6,7 @@
 #include "analysis/base/results.h"
 
 /* SQL: a row of table `metric` has the load of a link in its busiest period. */
-#define ANALYSIS_IS_LINK_LOAD \
+#define ANALYSIS_NAMES_LINK \
     "(name GLOB 'backhaul_load@*' OR name IN ('home_link_load', 'access_load'," \
     " 'correspondent_load'))"
 /* SQL: the link of such a row, as a noun phrase. */

@@ -18,7 +18,7 @@
     "(text GLOB 'home agent discovery stalled*' OR text GLOB 'heartbeats do not report*'"      \
     " OR text GLOB 'an agent declared a working peer*' OR text GLOB 'a hung agent *'"          \
     " OR text GLOB 'full queues dropped registration*'"                                        \
-    " OR text GLOB 'nodes refreshed their bindings in phase*')"
+    " OR text GLOB 'nodes refresh their bindings in phase*')"
 
 /* A condition on table `note`. These are the notes of models/hazard_notes.c, and that of
  * models/world.c about nodes that a reassignment leaves without an agent. */

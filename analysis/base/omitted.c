@@ -211,8 +211,9 @@ static double overshoot_of(analysis_results *results, const char *run_ids,
 }
 
 /* Records in `a` how sparse traffic affects `name`, a metric of the duration of these outages.
- * Gaps of up to a second between packets cause errors in both directions. Longer gaps make outages
- * too short, so the value becomes a lower bound. */
+ * Gaps of up to a second between packets cause errors in both directions. The value is a lower
+ * bound if gaps are longer, if nodes were idle during their outages, or if many outages consist of
+ * one lost packet. */
 static void add_sparseness(analysis_results *results, const analysis_cases *outages,
                            const char *name, analysis_accuracy *a)
 {

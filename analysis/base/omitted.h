@@ -52,7 +52,7 @@ bool analysis_is_unknown(const analysis_accuracy *accuracy);
 /* Returns only the member `censored` of analysis_runs_accuracy. */
 bool analysis_runs_are_censored(analysis_results *results, const analysis_runs *runs,
                                 const analysis_metric_row *row);
-/* Returns only its member `lower_bound`. */
+/* Returns only the member `lower_bound` of analysis_runs_accuracy. */
 bool analysis_runs_understate(analysis_results *results, const analysis_runs *runs,
                               const analysis_metric_row *row);
 /* If `value` is the duration of outages, and too short for these runs in fluid mode to resolve,

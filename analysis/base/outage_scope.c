@@ -42,5 +42,5 @@ const char *analysis_new_sessions_note(analysis_results *r, const char *ids)
         " %%s', 100 * total(seconds * is_new) / total(seconds), policy) AS part FROM outages"
         "  GROUP BY policy HAVING total(seconds * is_new) > total(seconds) / 10)", ids);
     return shares ? analysis_print("Outages include the waits of new sessions for their first "
-                                   "registration, which is no failover (%s)", shares) : NULL;
+                                   "registration, which are not failovers (%s)", shares) : NULL;
 }

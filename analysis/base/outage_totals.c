@@ -118,7 +118,7 @@ const char *analysis_outage_totals_note(analysis_results *r, const char *ids, in
     const outage_totals totals = read_outage_totals(r, ids, failure);
     if (!totals.sentence)
         return NULL;
-    const char *mixed = totals.has_failback ? "failovers and failbacks" : "unlike failures";
+    const char *mixed = totals.has_failback ? "unlike events" : "unlike failures";
     return analysis_print("Outage statistics pool %s%s%s. %s. Use these totals instead of the mean "
                           "outage", totals.is_mixed ? mixed : "",
                           totals.is_mixed && totals.is_repeated ? " and " : "",

@@ -43,8 +43,8 @@ double analysis_coarse_resolution_s(analysis_results *results, const char *ids, 
 double analysis_outage_bias_s(analysis_results *results, const analysis_cases *outages);
 
 /* Were most nodes without loss idle when their agent failed (failure_nodes_idle), under some policy
- * of these runs? It returns false if they are fewer than 5 % of the nodes hit, and for outages that
- * were measured in fluid mode. */
+ * of these runs? It returns false if the idle nodes are fewer than 5 % of the nodes hit, and for
+ * outages that were measured in fluid mode. */
 bool analysis_nodes_were_idle(analysis_results *results, const char *ids);
 
 /* Do more than a fifth of these outages consist of one lost packet, and so count as 0 s? */

@@ -42,18 +42,12 @@ static GPtrArray *statements_of(const char *text)
     return statements;
 }
 
-static void append_statement(GString *out, const char *statement)
-{
-    g_string_append_printf(out, "%s%c%s.", out->len > 0 ? " " : "", g_ascii_toupper(*statement),
-                           statement + 1);
-}
-
 char *analysis_without_advice(const char *sentences)
 {
     GString *out = g_string_new(NULL);
     g_autoptr(GPtrArray) statements = statements_of(sentences);
     ANALYSIS_EACH(const char, statement, statements)
-        append_statement(out, statement);
+        analysis_append_note(out, statement);
     return g_string_free(out, FALSE);
 }
 
@@ -79,7 +73,7 @@ char *analysis_compare_caveats(const analysis_comparison *c)
         g_autoptr(GPtrArray) statements = statements_of(note);
         ANALYSIS_EACH(const char, statement, statements)
             if (!analysis_note_is_of_selection(note) && !repeats_any(statement, told))
-                append_statement(out, statement);
+                analysis_append_note(out, statement);
     }
     return g_string_free(out, FALSE);
 }

@@ -34,14 +34,14 @@ void analysis_plot_tell_transient(analysis_plot *p)
                                  analysis_moving_start_note(p->results, p->ids)};
     for (size_t i = 0; i < G_N_ELEMENTS(notes); i++)
         if (notes[i])
-            analysis_plot_warn(p, "%c%s", g_ascii_toupper(*notes[i]), notes[i] + 1);
+            analysis_plot_warn_note(p, notes[i]);
 }
 
 void analysis_plot_tell_downtime(analysis_plot *p)
 {
     g_autoptr(GPtrArray) late_drains = analysis_late_drain_notes(p->results, p->ids);
     ANALYSIS_EACH(const char, note, late_drains)
-        analysis_plot_warn(p, "%c%s", g_ascii_toupper(*note), note + 1);
+        analysis_plot_warn_note(p, note);
     if (!analysis_has_table(p->results, "failure"))
         return;
     const double early = analysis_number(p->results,
@@ -57,7 +57,7 @@ void analysis_plot_tell_bottlenecks(analysis_plot *p)
 {
     g_autoptr(GPtrArray) notes = analysis_bottleneck_notes(p->results, p->ids);
     ANALYSIS_EACH(const char, note, notes)
-        analysis_plot_warn(p, "%c%s", g_ascii_toupper(*note), note + 1);
+        analysis_plot_warn_note(p, note);
 }
 
 void analysis_plot_tell_load_method(analysis_plot *p)

@@ -82,7 +82,7 @@ static const struct {
     {"overloads", "SELECT node_id AS agent, began_ns / 1000000 AS began, ended_ns / 1000000 AS"
                   " ended, round(peak_load, 3) AS peak FROM overload WHERE run_id = ?1"},
     {"links", "SELECT " ANALYSIS_LINK_WORDS " AS name, round(value, 3) AS peak FROM metric"
-              " WHERE run_id = ?1 AND value > 0 AND " ANALYSIS_IS_LINK_LOAD
+              " WHERE run_id = ?1 AND value > 0 AND " ANALYSIS_NAMES_LINK
               " ORDER BY value DESC, 1"},
     {"outages", "SELECT mn_id AS node, direction, began_ns / 1000000 AS began,"
                 " ended_ns / 1000000 AS ended, censored FROM outage WHERE run_id = ?1"

@@ -178,6 +178,7 @@ static bool may_exceed(const analysis_requirement *r, double mean, analysis_accu
 {
     const double error = fmax(accuracy.coarse_s, accuracy.downward_bias_s);
     return accuracy.censored || analysis_is_unknown(&accuracy) ||
+           (accuracy.misses_outages && accuracy.lower_bound) ||
            !analysis_requirement_allows(r, mean + error);
 }
 

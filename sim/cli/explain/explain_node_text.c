@@ -7,10 +7,9 @@
 #include <string.h>
 
 #include "analysis/base/clock.h"
+#include "analysis/base/format.h"
 #include "analysis/base/losses.h"
 #include "analysis/base/metrics.h"
-#include "analysis/base/format.h"
-#include "mip6.h"
 #include "sim/cli/cli.h"
 #include "sim/cli/explain/explain_columns.h"
 
