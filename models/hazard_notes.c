@@ -184,6 +184,19 @@ static void failover_signalling_notes(const model_hazards *z,
                    "home-agents.signalling-priority = on");
 }
 
+/* A node that changes cells while its agent is down sends its new care-of address to that agent. A
+ * single lost message is no evidence, since a retransmission may have arrived. */
+static void misdirected_switch_note(const model_hazards *z,
+                                    void (*line)(void *user, const char *text), void *user)
+{
+    enum { FEWEST = 3 };
+    if (z->world->run.settings->system->kind == MODEL_SYSTEM_HAHA &&
+        z->misdirected_switches >= FEWEST)
+        line(user, "switch messages went to cells that their nodes had left, so a takeover may "
+                   "not have reached such nodes before their own timeouts. To measure the "
+                   "failover without handovers, set mobility.model = static");
+}
+
 /* With `placement = cells`, successive sessions get successive cells. A rule that gives them
  * successive agents then pairs certain cells with certain agents. */
 static bool has_cycles_in_phase(const model_settings *s)
@@ -238,7 +251,7 @@ static void long_drain_note(const model_world *w, void (*line)(void *user, const
         is_late = is_late || w->places.agents[i].faults.longest_drain_ns > most_ns;
     if (is_late)
         line(user, "a drain took over 30 s longer than drain-time, because some nodes found no "
-                   "other agent or did not reply. The agent kept serving them, which shortened its "
+                   "other agent or did not reply. The agent stayed up for them, which shortened its "
                    "downtime and may lower the loss. For a fixed downtime, use kind = crash");
 }
 
@@ -349,6 +362,7 @@ void model_hazards_notes(const model_hazards *z, void (*line)(void *user, const 
                    "mobility.placement = uniform, or use assign:random");
     loss_notes(z, line, user);
     failover_signalling_notes(z, line, user);
+    misdirected_switch_note(z, line, user);
     bypass_notes(z, line, user);
     rounding_note(z->world, line, user);
     const char *start = model_start_note(z->world->run.settings);

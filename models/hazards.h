@@ -23,6 +23,7 @@ struct model_hazards {
     /* Binding Updates from the first failure on: those that agents have received, and those that
      * their full queues have dropped, or whose acknowledgements they have dropped. */
     uint64_t failover_updates, dropped_failover_updates;
+    uint64_t misdirected_switches;  /* sent after a failure to a cell that the node had left */
     /* Binding Updates before the first failure, warm-up included, by the part of the refresh
      * interval in which they arrived. */
     uint64_t updates_by_phase[MODEL_REFRESH_PHASES];

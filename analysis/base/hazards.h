@@ -14,10 +14,10 @@
 #define ANALYSIS_IS_LATE_DRAIN "text GLOB 'a drain took over*'"
 
 /* A condition on table `note`: something other than the failover has shaped the outages. */
-#define ANALYSIS_IS_OUTAGE_HAZARD                                                              \
-    "(text GLOB 'home agent discovery stalled*' OR text GLOB 'heartbeats do not report*'"      \
-    " OR text GLOB 'an agent declared a working peer*' OR text GLOB 'a hung agent *'"          \
-    " OR text GLOB 'full queues dropped registration*'"                                        \
+#define ANALYSIS_IS_OUTAGE_HAZARD                                                               \
+    "(text GLOB 'home agent discovery stalled*' OR text GLOB 'heartbeats do not report*'"       \
+    " OR text GLOB 'an agent declared a working peer*' OR text GLOB 'a hung agent *'"           \
+    " OR text GLOB 'full queues dropped registration*' OR text GLOB 'switch messages went to*'" \
     " OR text GLOB 'nodes refresh their bindings in phase*')"
 
 /* A condition on table `note`. These are the notes of models/hazard_notes.c, and that of

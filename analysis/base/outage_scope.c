@@ -44,3 +44,14 @@ const char *analysis_new_sessions_note(analysis_results *r, const char *ids)
     return shares ? analysis_print("Outages include the waits of new sessions for their first "
                                    "registration, which are not failovers (%s)", shares) : NULL;
 }
+
+const char *analysis_backoff_note(analysis_results *r, const char *ids)
+{
+    const bool any = analysis_has_table(r, "outage") && analysis_any(r,
+        "SELECT 1 FROM metric m WHERE run_id IN (%s) AND name = 'downloads' AND value > 0"
+        " AND EXISTS (SELECT 1 FROM outage o WHERE o.run_id = m.run_id)"
+        " AND NOT EXISTS (SELECT 1 FROM run_param p WHERE p.run_id = m.run_id"
+        "  AND key GLOB 'traffic*.probe' AND p.value = 'on')", ids);
+    return any ? "The outage of a download includes its retransmission backoff, so it can last "
+                 "well beyond the return of service" : NULL;
+}

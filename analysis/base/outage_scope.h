@@ -23,3 +23,6 @@ const char *analysis_early_outages_note(analysis_results *results, const char *i
 /* Outages of sessions that had not registered yet, if they make up over a tenth of the outage time
  * of some policy. */
 const char *analysis_new_sessions_note(analysis_results *results, const char *ids);
+/* Outages of downloads and uploads, which last until the sender retransmits. With probe traffic,
+ * outages are not measured on them. */
+const char *analysis_backoff_note(analysis_results *results, const char *ids);

@@ -260,7 +260,8 @@ static const char *outage_scope_note(analysis_results *r, const char *ids)
 {
     const char *const notes[] = {
         analysis_unmeasured_outages_note(r, ids), analysis_failback_note(r, ids),
-        analysis_early_outages_note(r, ids), analysis_new_sessions_note(r, ids)};
+        analysis_early_outages_note(r, ids), analysis_new_sessions_note(r, ids),
+        analysis_backoff_note(r, ids)};
     const char *all = NULL;
     for (size_t i = 0; i < G_N_ELEMENTS(notes); i++)
         all = both_notes(all, notes[i]);

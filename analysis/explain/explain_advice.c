@@ -41,8 +41,8 @@ static const char *const involved_keys[ANALYSIS_N_REASONS] = {
                                "all nodes in a cell.",
     [ANALYSIS_REASON_CORRESPONDENT] = "`rate` and `queue-limit` in [correspondents] limit each "
                                       "one; `count` spreads the traffic.",
-    [ANALYSIS_REASON_HOME_LINK] = "Tunnelled packets cross it twice: see `rate` and `queue-limit` "
-                                  "in [home-link].",
+    [ANALYSIS_REASON_HOME_LINK] = "`rate` and `queue-limit` in [home-link] limit each port in "
+                                  "each direction.",
     [ANALYSIS_REASON_BACKHAUL] = "See `rate` and `queue-limit` in [site].",
     [ANALYSIS_REASON_RADIO] = "This is the random loss set by `loss` in [access], [correspondents] "
                               "and [home-link].",
