@@ -224,9 +224,23 @@ static void group_limit_note(const model_settings *s, void (*line)(void *user, c
                    "groups that one agent may serve, or use a single group");
 }
 
+/* Did an agent hang in a way that redundancy and heartbeats, if there are any, cannot detect? */
+static bool has_undetected_hang(const model_world *w)
+{
+    const model_settings *s = w->run.settings;
+    bool any = false;
+    for (const model_failure *f = s->failures; f && f < s->failures + s->n_failures; f++)
+        any |= f->kind == MODEL_FAILURE_HANG && f->hang_control &&
+               f->at_ns < s->scenario->duration_ns;
+    return any && (s->system->kind != MODEL_SYSTEM_NONE || w->heartbeats);
+}
+
 static void hang_notes(const model_hazards *z, void (*line)(void *user, const char *text),
                        void *user)
 {
+    if (has_undetected_hang(z->world))
+        line(user, "a hung agent kept sending its heartbeats, so its hang triggered no failover. "
+                   "For a hang that is detected, set hang-control = off in its [failure] section");
     if (z->defended > 0)
         line(user, "a hung agent defended the addresses of its nodes, so other agents rejected "
                    "them (status 134), however soon the failure was detected. If your anchors do "

@@ -569,6 +569,6 @@ void analysis_distribution_free(analysis_distribution *d)
 
 const char *analysis_time_share_text(double share)
 {
-    return share > 0 && share < 0.005 ? "<1 %"
+    return share > 0 && share <= 0.005 ? "<1 %"
          : share >= 0.995 && share < 1 ? ">99 %" : analysis_print("%.0f %%", 100 * share);
 }

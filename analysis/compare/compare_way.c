@@ -122,7 +122,7 @@ void analysis_compare_way_text(const analysis_comparison *c, const analysis_styl
             g_string_append(out, "    n/a: more packets are lost");
         else
             put_uncertain_gap(c, way.n, out);
-        if (way.interval.known)
+        if (way.interval.known && (way.known || !(way.busier || way.lossy)))
             g_string_append_printf(out, " [%.1f, %.1f]", 100 * way.interval.low,
                                    100 * way.interval.high);
         g_string_append_c(out, '\n');

@@ -235,11 +235,16 @@ analysis_unserved *analysis_unserved_read(analysis_plot *p, double from_s, doubl
     analysis_unserved *u = g_malloc0(sizeof *u + p->shown * sizeof(unserved_run));
     u->from_s = from_s;
     u->to_s = to_s;
+    /* Lanes must count the same nodes in all panels, or a policy would gain from what its runs do
+     * not tell. */
+    bool all_know_victims = true;
+    for (guint g = 0; g < p->shown; g++)
+        all_know_victims = all_know_victims && knows_victims(p->results, analysis_plot_run(p, g));
     for (guint g = 0; g < p->shown && to_s > from_s; g++) {
         const int64_t run_id = analysis_plot_run(p, g);
         unserved_run *run = &u->runs[g];
         run->has_downloads = has_downloads(p->results, run_id);
-        run->knows_victims = knows_victims(p->results, run_id);
+        run->knows_victims = all_know_victims;
         g_autoptr(GArray) changes = read_count_changes(p->results, run_id, u, run);
         count_unserved(u, changes, &run->nodes);
         read_loss_lane(p->results, run_id, u, run);
