@@ -6,7 +6,6 @@
 
 #include "models/config/config_failures.h"
 #include "models/config/config_ipsec.h"
-#include "models/config/config_nodes.h"
 #include "models/config/config_system.h"
 #include "models/config/narrow_backhaul.h"
 #include "models/config/start.h"
@@ -269,31 +268,21 @@ static void long_drain_note(const model_world *w, void (*line)(void *user, const
                    "downtime and may lower the loss. For a fixed downtime, use kind = crash");
 }
 
-static bool has_only_static_nodes(const model_settings *s)
-{
-    bool all = s->mobile_nodes->session_ns == 0 &&
-               strcmp(s->mobility->variant->name, "static") == 0;
-    for (uint32_t i = 0; i < s->n_classes; i++)
-        all = all && strcmp(s->classes[i].section->variant->name, "static") == 0;
-    return all;
-}
-
 /* Does a quarter of the refresh interval have most of the Binding Updates before the failure? If
- * less than an interval has passed, that shows a common phase only for nodes that send no other
- * Binding Updates. */
+ * less than an interval has passed, they may do so for that reason alone. The evidence is then that
+ * most nodes have sent none since their first registration. */
 static bool refreshes_are_in_phase(const model_hazards *z)
 {
     enum { FEWEST = 10, MOST_PERCENT = 70 };
-    if (z->first_failure_ns - z->first_registered_ns < z->refresh_ms * SIM_MS_NS &&
-        !has_only_static_nodes(z->world->run.settings))
-        return false;
     uint64_t all = 0, in_quarter = 0;
     for (int i = 0; i < MODEL_REFRESH_PHASES; i++) {
         all += z->updates_by_phase[i];
         in_quarter = MAX(in_quarter, z->updates_by_phase[i] +
                                      z->updates_by_phase[(i + 1) % MODEL_REFRESH_PHASES]);
     }
-    return all >= FEWEST && 100 * in_quarter > MOST_PERCENT * all;
+    const bool is_early = z->first_failure_ns - z->first_registered_ns < z->refresh_ms * SIM_MS_NS;
+    const uint64_t together = is_early ? MIN(in_quarter, z->starting_updates) : in_quarter;
+    return all >= FEWEST && 100 * together > MOST_PERCENT * all;
 }
 
 /* A crash loses the bindings, whereas they survive a short hang or isolation. */

@@ -27,7 +27,8 @@ struct model_hazards {
     /* Binding Updates before the first failure, warm-up included, by the part of the refresh
      * interval in which they arrived. */
     uint64_t updates_by_phase[MODEL_REFRESH_PHASES];
-    int64_t refresh_ms;             /* that interval; 0 if it differs between classes of nodes */
+    uint64_t starting_updates;      /* those of them before started_ns */
+    int64_t refresh_ms;             /* the refresh interval; 0 if classes of nodes differ in it */
     uint64_t full_tables;           /* registrations that an agent has refused for `max-bindings` */
     uint64_t late_full_tables;      /* those of them after heartbeats have reported a failure */
     uint64_t defended;              /* registrations that failed DAD while an agent hung */

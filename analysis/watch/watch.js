@@ -240,7 +240,7 @@ class Page {
             ...(unacknowledged ? [`${unacknowledged} not yet registered (no acknowledgement received)`] : []),
             ...(expired ? [`${expired} with an expired registration`] : []), `${without} without an agent`,
             ...(home ? [`${home} at home`] : []), ...(out ? [inOutage] : []),
-            plural(countUpTo(run.moves, t), 'reassignment') + ' so far', plural(lost, 'packet') + ' lost' + (run.warm_up ? ' (warm-up included)' : '')].join(', ');
+            plural(countUpTo(run.moves, t), 'reassignment') + ' so far', plural(lost, 'packet') + ' lost' + (run.warm_up ? ' (both include the warm-up)' : '')].join(', ');
         if (panel.details.open)
             this.drawNumbers(panel, t);
     }
