@@ -17,6 +17,7 @@ enum { STEPS = 800, LANE_HEIGHT = 30, HEADING_ROOM = 8, LANE_ROOM = 11 };
 enum { COVER_TAG = 900 };       /* of a gnuplot object and a label */
 
 #define COLOUR "'#7a0177'"
+#define PALE "'#dfb8de'"
 
 typedef struct unserved_lane {
     double values[STEPS];       /* the largest value in each interval */
@@ -25,6 +26,9 @@ typedef struct unserved_lane {
 
 typedef struct unserved_run {
     unserved_lane nodes, loss;  /* a number of nodes; the packets lost in a second */
+    /* If the run of another panel does not know the nodes of a failed agent, this is the part of
+     * `nodes` that such a run would count too. Otherwise it equals `nodes`. */
+    unserved_lane comparable;
     double mean_packets;        /* delivered or lost in a recorded second */
     bool failed, rejected;      /* which reasons occur in `nodes` */
     bool has_downloads, knows_victims;
@@ -137,13 +141,13 @@ static bool knows_victims(analysis_results *r, int64_t run_id)
 /* Returns the changes in the number of nodes without service, sorted by time. Overlapping periods
  * of a node count once. */
 static GArray *read_count_changes(analysis_results *r, int64_t run_id, const analysis_unserved *u,
-                                  unserved_run *run)
+                                  bool with_victims, unserved_run *run)
 {
     GArray *changes = g_array_new(FALSE, FALSE, sizeof(count_change));
     int64_t node = -1;
     double counted_s = 0;
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, PERIODS, has_abandoned(r, run_id),
-                                               run->knows_victims, service_starts_sql(r), true,
+                                               with_victims, service_starts_sql(r), true,
                                                !analysis_lacks_session_ends(r, run_id));
     while (analysis_row(r, s)) {
         const double began_s = sqlite3_column_double(s, 1), ended_s = sqlite3_column_double(s, 2);
@@ -235,8 +239,6 @@ analysis_unserved *analysis_unserved_read(analysis_plot *p, double from_s, doubl
     analysis_unserved *u = g_malloc0(sizeof *u + p->shown * sizeof(unserved_run));
     u->from_s = from_s;
     u->to_s = to_s;
-    /* Lanes must count the same nodes in all panels, or a policy would gain from what its runs do
-     * not tell. */
     bool all_know_victims = true;
     for (guint g = 0; g < p->shown; g++)
         all_know_victims = all_know_victims && knows_victims(p->results, analysis_plot_run(p, g));
@@ -244,9 +246,16 @@ analysis_unserved *analysis_unserved_read(analysis_plot *p, double from_s, doubl
         const int64_t run_id = analysis_plot_run(p, g);
         unserved_run *run = &u->runs[g];
         run->has_downloads = has_downloads(p->results, run_id);
-        run->knows_victims = all_know_victims;
-        g_autoptr(GArray) changes = read_count_changes(p->results, run_id, u, run);
+        run->knows_victims = knows_victims(p->results, run_id);
+        g_autoptr(GArray) changes = read_count_changes(p->results, run_id, u, run->knows_victims,
+                                                       run);
         count_unserved(u, changes, &run->nodes);
+        run->comparable = run->nodes;
+        if (run->knows_victims && !all_know_victims) {
+            g_autoptr(GArray) measured = read_count_changes(p->results, run_id, u, false, run);
+            run->comparable = (unserved_lane){0};
+            count_unserved(u, measured, &run->comparable);
+        }
         read_loss_lane(p->results, run_id, u, run);
         u->has_loss = u->has_loss || run->loss.most > 0;
         u->most_nodes = fmax(u->most_nodes, run->nodes.most);
@@ -285,10 +294,12 @@ static void begin_unserved_lane(analysis_plot *p, const analysis_unserved *u, co
     analysis_plot_add(p, "set yrange [0:%.0f]; set ytics (0, '%s' %.0f)", top, label, top);
 }
 
-/* Writes the values into the data block that was begun last, and draws them. */
-static void fill_unserved_lane(analysis_plot *p, const analysis_unserved *u,
-                               const unserved_lane *lane, int block)
+/* Writes the values into a new data block. Returns the plot element that draws them. */
+static const char *unserved_boxes(analysis_plot *p, const analysis_unserved *u,
+                                  const unserved_lane *lane, const char *title, const char *columns,
+                                  const char *colour)
 {
+    const int block = analysis_plot_block(p, title, columns);
     for (int first = 0, end = 1; end <= STEPS; end++) {
         if (end < STEPS && lane->values[end] == lane->values[first])
             continue;
@@ -297,14 +308,32 @@ static void fill_unserved_lane(analysis_plot *p, const analysis_unserved *u,
                                                 lane->values[first]}, 3);
         first = end;
     }
-    const double step_s = (u->to_s - u->from_s) / STEPS;
-    if (lane->most > 0 && step_s >= 2)
-        analysis_plot_note(p, "Lanes below a panel show the largest value in each %.0f s", step_s);
     if (lane->most == 0)
-        analysis_plot_add(p, "plot NaN notitle");
-    else
-        analysis_plot_add(p, "plot %s index %d using 1:3:1:2:(0):3 with boxxyerror fs solid border "
-                             "lc rgb " COLOUR " fc rgb " COLOUR " notitle", p->file, block);
+        return "NaN notitle";
+    const double step_s = (u->to_s - u->from_s) / STEPS;
+    if (step_s >= 2)
+        analysis_plot_note(p, "Lanes below a panel show the largest value in each %.0f s", step_s);
+    return analysis_print("%s index %d using 1:3:1:2:(0):3 with boxxyerror fs solid border "
+                          "lc rgb %s fc rgb %s notitle", p->file, block, colour, colour);
+}
+
+/* A policy with redundancy must not look better only because its runs tell less. */
+static void fill_nodes_lane(analysis_plot *p, const analysis_unserved *u, const unserved_run *run)
+{
+    bool has_pale = false;
+    for (int step = 0; step < STEPS; step++)
+        has_pale = has_pale || run->comparable.values[step] < run->nodes.values[step];
+    const char *all = unserved_boxes(p, u, &run->nodes, "nodes without service",
+                                     "from-s to-s nodes", has_pale ? PALE : COLOUR);
+    if (!has_pale) {
+        analysis_plot_add(p, "plot %s", all);
+        return;
+    }
+    analysis_plot_add(p, "plot %s, %s", all,
+                      unserved_boxes(p, u, &run->comparable, "those that all panels count",
+                                     "from-s to-s nodes", COLOUR));
+    analysis_plot_warn(p, "Pale parts of a lane are nodes of a failed agent without a measured "
+                          "outage, which not all panels can count");
 }
 
 static const char *unserved_words(analysis_plot *p, const unserved_run *run)
@@ -327,8 +356,7 @@ static void put_nodes_lane(analysis_plot *p, const analysis_unserved *u, guint g
                                          analysis_scale_of(p->results, id) > 1 ? "sampled " : "",
                                          reason, analysis_format_count(run->nodes.most));
     begin_unserved_lane(p, u, heading, u->most_nodes, g + 1 == p->shown && !has_loss_lane(u, g));
-    fill_unserved_lane(p, u, &run->nodes,
-                       analysis_plot_block(p, "nodes without service", "from-s to-s nodes"));
+    fill_nodes_lane(p, u, run);
 }
 
 /* The time before the record is covered, because an empty lane would mean that nothing was lost. */
@@ -359,8 +387,8 @@ static void put_loss_lane(analysis_plot *p, const analysis_unserved *u, guint g)
         u->runs[g].has_downloads ? "; stalled downloads send few" : "");
     begin_unserved_lane(p, u, heading, ceil(u->loss_top), g + 1 == p->shown);
     cover_unrecorded(p, u, u->runs[g].loss_from_s);
-    fill_unserved_lane(p, u, &u->runs[g].loss,
-                       analysis_plot_block(p, "packets lost", "from-s to-s packets"));
+    analysis_plot_add(p, "plot %s", unserved_boxes(p, u, &u->runs[g].loss, "packets lost",
+                                                   "from-s to-s packets", COLOUR));
     analysis_plot_add(p, "unset object %d; unset label %d", COVER_TAG, COVER_TAG);
 }
 
