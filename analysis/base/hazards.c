@@ -4,8 +4,7 @@
 
 #include "analysis/base/bottlenecks.h"
 
-/* `condition` selects rows of table `note`. */
-static GPtrArray *selected_hazards(analysis_results *r, const char *ids, const char *condition)
+static GPtrArray *recorded_hazards(analysis_results *r, const char *ids)
 {
     /* A sweep may reuse a run that was made outside it, whose point then has no name. Points are
      * named but never counted, since the runs of a policy that lacks the swept key belong to all
@@ -14,7 +13,7 @@ static GPtrArray *selected_hazards(analysis_results *r, const char *ids, const c
         "WITH used AS MATERIALIZED (SELECT run_id, policy, substr(" ANALYSIS_POINT ", 3) AS point"
         "  FROM run WHERE run_id IN (%s)),"
         " noted AS MATERIALIZED (SELECT text, policy, point FROM " ANALYSIS_UNIFIED_NOTES
-        "  JOIN used USING (run_id) WHERE %s),"
+        "  JOIN used USING (run_id) WHERE " ANALYSIS_IS_HAZARD "),"
         " places AS (SELECT text, count(*) AS points, group_concat(point, '; ') AS names,"
         "  min(point) = '' AS is_unnamed"
         "  FROM (SELECT DISTINCT text, point FROM noted) GROUP BY text),"
@@ -29,26 +28,12 @@ static GPtrArray *selected_hazards(analysis_results *r, const char *ids, const c
         "    ' (at ' || places.names || ')')))"
         "  || ', ' || text"
         " FROM policies p JOIN places USING (text), whole ORDER BY text", ids, ids,
-        condition, ANALYSIS_MOST_NAMED_POINTS);
+        ANALYSIS_MOST_NAMED_POINTS);
 }
 
 GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
 {
-    GPtrArray *notes = selected_hazards(r, ids, ANALYSIS_IS_HAZARD);
+    GPtrArray *notes = recorded_hazards(r, ids);
     g_ptr_array_extend_and_steal(notes, analysis_bottleneck_notes(r, ids));
     return notes;
-}
-
-GPtrArray *analysis_late_drain_notes(analysis_results *r, const char *ids)
-{
-    /* Every figure asks, and few runs have this note, so a cheap test comes first. */
-    if (!analysis_any(r, "SELECT 1 FROM note WHERE run_id IN (%s) AND " ANALYSIS_IS_LATE_DRAIN,
-                      ids))
-        return g_ptr_array_new();
-    return selected_hazards(r, ids, ANALYSIS_IS_LATE_DRAIN);
-}
-
-GPtrArray *analysis_outage_hazard_notes(analysis_results *r, const char *ids)
-{
-    return selected_hazards(r, ids, ANALYSIS_IS_OUTAGE_HAZARD);
 }

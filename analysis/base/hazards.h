@@ -10,26 +10,20 @@
 /* Another condition on table `note`. A sample has this note, but no counts of rejections. */
 #define ANALYSIS_IS_REJECTION "text GLOB 'agents refused sessions at max-bindings*'"
 
-/* A condition on table `note`: a drain ended long after drain-time. */
-#define ANALYSIS_IS_LATE_DRAIN "text GLOB 'a drain took over*'"
-
-/* A condition on table `note`: something other than the failover has shaped the outages. */
-#define ANALYSIS_IS_OUTAGE_HAZARD                                                               \
-    "(text GLOB 'home agent discovery stalled*' OR text GLOB 'heartbeats do not report*'"       \
-    " OR text GLOB 'an agent declared a working peer*' OR text GLOB 'a hung agent *'"           \
-    " OR text GLOB 'full queues dropped registration*' OR text GLOB 'switch messages went to*'" \
-    " OR text GLOB 'nodes refresh their bindings in phase*')"
-
 /* A condition on table `note`. These are the notes of models/hazard_notes.c, and that of
  * models/world.c about nodes that a reassignment leaves without an agent. */
-#define ANALYSIS_IS_HAZARD                                                                     \
-    "(text GLOB 'reassignments were ordered*' OR " ANALYSIS_IS_OUTAGE_HAZARD                   \
-    " OR text GLOB 'the start may bias*' OR text GLOB 'the results are unreliable*'"           \
-    " OR text GLOB 'the backhaul of site*' OR text GLOB 'reassigned nodes lose their*'"        \
-    " OR " ANALYSIS_IS_BYPASS " OR text GLOB 'the oracle is no ideal*'"                        \
-    " OR " ANALYSIS_IS_REJECTION " OR " ANALYSIS_IS_LATE_DRAIN                                 \
-    " OR text GLOB 'max-bindings limits each VRRP group*'"                                     \
-    " OR text GLOB 'most lost packets*' OR text GLOB 'the queue of a master*'"                 \
+#define ANALYSIS_IS_HAZARD                                                                  \
+    "(text GLOB 'reassignments were ordered*' OR text GLOB 'home agent discovery stalled*'" \
+    " OR text GLOB 'the start may bias*' OR text GLOB 'the results are unreliable*'"        \
+    " OR text GLOB 'the backhaul of site*' OR text GLOB 'reassigned nodes lose their*'"     \
+    " OR " ANALYSIS_IS_BYPASS " OR text GLOB 'the oracle is no ideal*'"                     \
+    " OR " ANALYSIS_IS_REJECTION                                                            \
+    " OR text GLOB 'max-bindings limits each VRRP group*'"                                  \
+    " OR text GLOB 'heartbeats do not report*' OR text GLOB 'a drain took over*'"           \
+    " OR text GLOB 'an agent declared a working peer*' OR text GLOB 'a hung agent *'"       \
+    " OR text GLOB 'full queues dropped registration*'"                                     \
+    " OR text GLOB 'switch messages went to*' OR text GLOB 'nodes refresh their bindings*'" \
+    " OR text GLOB 'most lost packets*' OR text GLOB 'the queue of a master*'"              \
     " OR text GLOB 'the policy takes capacities*' OR text GLOB 'packet gaps are rounded*')"
 
 /* SQL: table `note` for the runs %s, with the rowid as `at`, and with one wording for each hazard.
@@ -52,7 +46,3 @@ enum { ANALYSIS_MOST_NAMED_POINTS = 3 };    /* of a sweep, in a note on some of 
  * runs of that policy do, or else "in 3 of 20 runs under fair, ". If these are only a few points
  * of a sweep, it names them too. The notes of analysis_bottleneck_notes follow. */
 GPtrArray *analysis_hazard_notes(analysis_results *results, const char *ids);
-/* Like analysis_hazard_notes, but only for drains that ended late. */
-GPtrArray *analysis_late_drain_notes(analysis_results *results, const char *ids);
-/* Like analysis_hazard_notes, but only for ANALYSIS_IS_OUTAGE_HAZARD. */
-GPtrArray *analysis_outage_hazard_notes(analysis_results *results, const char *ids);

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "analysis/base/agent_limit.h"
-#include "analysis/base/bottlenecks.h"
 #include "analysis/base/format.h"
 #include "analysis/base/hazards.h"
 #include "analysis/base/idle_failure.h"
@@ -14,6 +13,7 @@
 #include "analysis/base/outage_mix.h"
 #include "analysis/base/outage_totals.h"
 #include "analysis/base/probes.h"
+#include "analysis/base/reliability.h"
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
 #include "analysis/base/transient.h"
@@ -37,11 +37,8 @@ void analysis_plot_tell_transient(analysis_plot *p)
             analysis_plot_warn_note(p, notes[i]);
 }
 
-void analysis_plot_tell_downtime(analysis_plot *p)
+static void tell_early_downtime(analysis_plot *p)
 {
-    g_autoptr(GPtrArray) late_drains = analysis_late_drain_notes(p->results, p->ids);
-    ANALYSIS_EACH(const char, note, late_drains)
-        analysis_plot_warn_note(p, note);
     if (!analysis_has_table(p->results, "failure"))
         return;
     const double early = analysis_number(p->results,
@@ -53,11 +50,13 @@ void analysis_plot_tell_downtime(analysis_plot *p)
                               "warm-up ends", early, early == 1 ? "" : "s");
 }
 
-void analysis_plot_tell_bottlenecks(analysis_plot *p)
+void analysis_plot_tell_hazards(analysis_plot *p)
 {
-    g_autoptr(GPtrArray) notes = analysis_bottleneck_notes(p->results, p->ids);
+    g_autoptr(GPtrArray) notes = analysis_other_hazard_notes(p->results, p->ids);
     ANALYSIS_EACH(const char, note, notes)
-        analysis_plot_warn_note(p, note);
+        if (!strstr(note, "delays are those of"))       /* the axis of a delay says so */
+            analysis_plot_warn_note(p, note);
+    tell_early_downtime(p);
 }
 
 void analysis_plot_tell_load_method(analysis_plot *p)
