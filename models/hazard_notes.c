@@ -264,8 +264,8 @@ static void long_drain_note(const model_world *w, void (*line)(void *user, const
         is_late = is_late || w->places.agents[i].faults.longest_drain_ns > most_ns;
     if (is_late)
         line(user, "a drain took over 30 s longer than drain-time, because some nodes found no "
-                   "other agent or did not reply. The agent stayed up for them, which shortened its "
-                   "downtime and may lower the loss. For a fixed downtime, use kind = crash");
+                   "other agent or did not reply. The agent stayed up for them, which shortened "
+                   "its downtime and may lower the loss. For a fixed downtime, use kind = crash");
 }
 
 /* Does a quarter of the refresh interval have most of the Binding Updates before the failure? If
