@@ -43,8 +43,8 @@ static void rounding_note(const model_world *w, void (*line)(void *user, const c
     line(user, text);
 }
 
-/* A policy whose reassignments fail looks like one that sees no reason to act. Returns false if
- * most of them succeed. */
+/* Warns if most reassignments failed, since the results then resemble those of a policy that orders
+ * none. Returns true in that case. */
 static bool failed_reassignments_note(const model_world *w,
                                       void (*line)(void *user, const char *text), void *user)
 {
@@ -143,8 +143,9 @@ static void loss_notes(const model_hazards *z, void (*line)(void *user, const ch
                    "or left meanwhile. To avoid that, remove the overload that delays them");
     if (z->overflowed >= FEWEST && 10 * z->overflowed > z->lost &&
         s->system->kind == MODEL_SYSTEM_ACTIVE_STANDBY && s->system->groups < s->n_agents)
-        line(user, "the queue of a master overflowed, and standbys forward nothing. To share the "
-                   "load, use more groups, as in the policy active-standby:2");
+        line(user, "the queue of a master dropped over a tenth of the lost packets while no agent "
+                   "had failed yet, and standbys forward nothing. To share the load, use more "
+                   "groups, as in the policy active-standby:2");
 }
 
 static bool has_false_takeover(const model_world *w)
@@ -311,7 +312,8 @@ static void refresh_phase_note(const model_hazards *z, void (*line)(void *user, 
                    "the failure come after it");
 }
 
-/* Two limitations of the model of heartbeats in models/systems/control_plane.c. */
+/* Warns if the run met a limitation of the heartbeat model (models/systems/control_plane.c): it
+ * notifies all nodes at the same instant, and does not report a shutdown after a drain. */
 static void heartbeat_notes(const model_hazards *z, void (*line)(void *user, const char *text),
                             void *user)
 {
@@ -335,7 +337,8 @@ void model_hazards_notes(const model_hazards *z, void (*line)(void *user, const 
         line(user, "reassignments were ordered, but lost or delayed: full queues dropped the "
                    "agents' own switch messages, at least one for every 20 reassignments. Set "
                    "home-agents.signalling-priority = on");
-    /* With active-standby the takeover ends the stall, and neither key has an effect on it. */
+    /* Under active-standby, discovery resumes at the VRRP failover, so the advice would not
+     * help. */
     if (z->stalled_discoveries > 0 &&
         z->world->run.settings->mobile_nodes->discovery == MODEL_DISCOVERY_ANYCAST &&
         z->world->run.settings->system->kind != MODEL_SYSTEM_ACTIVE_STANDBY)

@@ -20,14 +20,15 @@ struct model_hazards {
     uint64_t switches;              /* reassignments that agents have ordered */
     uint64_t dropped_switches;      /* switch messages that their own queues have dropped */
     uint64_t stalled_discoveries;   /* requests sent to a failed agent while another one worked */
-    /* Binding Updates from the first failure on: those that agents have received, and those that
-     * their full queues have dropped, or whose acknowledgements they have dropped. */
-    uint64_t failover_updates, dropped_failover_updates;
-    uint64_t misdirected_switches;  /* sent after a failure to a cell that the node had left */
+    /* The next three counters start at the first failure. */
+    uint64_t failover_updates;      /* Binding Updates that agents have received */
+    /* Binding Updates and Binding Acknowledgements that were dropped at an agent's full queue. */
+    uint64_t dropped_failover_updates;
+    uint64_t misdirected_switches;  /* switch messages sent to a cell that the node had left */
     /* Binding Updates before the first failure, warm-up included, by the part of the refresh
      * interval in which they arrived. */
     uint64_t updates_by_phase[MODEL_REFRESH_PHASES];
-    uint64_t starting_updates;      /* those of them before started_ns */
+    uint64_t starting_updates;      /* the Binding Updates among these before started_ns */
     int64_t refresh_ms;             /* the refresh interval; 0 if classes of nodes differ in it */
     uint64_t full_tables;           /* registrations that an agent has refused for `max-bindings` */
     uint64_t late_full_tables;      /* those of them after heartbeats have reported a failure */

@@ -40,8 +40,7 @@ typedef struct failed {
 
 typedef struct outage {
     int64_t began_ns, last_ns;      /* when the first and the last packet were lost */
-    /* The router holds packets during address resolution. This is the arrival time of the latest
-     * such packet, or 0 if there was none. */
+    /* When the router last queued a packet of this flow for address resolution; 0: never. */
     int64_t held_ns;
     int64_t before_held_ns;         /* time of the last lost or held packet before held_ns */
     uint32_t failure;               /* number of the failure; 0: there is no outage now */

@@ -128,7 +128,7 @@ static void put_within_service(const char *text, GString *out)
     sim_put_words(out, NAME + 2 * TIME, text);
 }
 
-/* Describe each failure in which the agent kept the node's binding. */
+/* Prints each agent failure that the node's binding survived, such as a hang. */
 static void put_pauses(const analysis_node_story *story, const analysis_service *s, GString *out)
 {
     ANALYSIS_EACH_IN(const analysis_pause, pause, story->pauses)
@@ -140,7 +140,8 @@ static void put_pauses(const analysis_node_story *story, const analysis_service 
                 analysis_trouble_words(pause->event)), out);
 }
 
-/* Sum up the periods of this service in which the node's agent is unknown. */
+/* Prints the total time within `s` for which several agents could have received the node's packets,
+ * so that the serving agent is unknown. */
 static void put_contests(const analysis_node_story *story, const analysis_service *s, GString *out)
 {
     double first_s = s->to_s, last_s = 0, seconds = 0;
