@@ -84,7 +84,8 @@ static const struct {
     {"-m|--(metrics?|columns|stats)", "run sweep",
      "every metric is recorded; `mip6sim compare DB --metric NAME` selects one"},
     {"-p|--(polic(y|ies)|metrics?|where|filter)", "report",
-     "it covers all policies and metrics of its runs, which --runs 1,3-5 selects"},
+     "a report has all policies and metrics of its runs. Select runs with --runs 1,3-5; "
+     "sqlite3 DB 'SELECT run_id, policy FROM run' lists them"},
     {"--(sql|query|where|filter|tables?|views?|columns|metrics?|runs?|polic(y|ies))",
      "export",
      "--csv DIR writes one file for each table, with all rows. To select, query the results "

@@ -59,7 +59,7 @@ const sim_synonym sim_synonyms[] = {
     {"app apps application applications flow flows workload", "traffic"},
     {"wifi wlan radio lte cell cells", "access routers"},
     {"results logging recording statistics", "record"},
-    {"fault faults crash event", "failure"},
+    {"fault faults crash event events", "failure"},
     {"attack attacker", "threat"},
     {"redundancy failover vrrp hsrp standby", "active-standby system"},
     {"system", "system.kind"},

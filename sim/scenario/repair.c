@@ -27,6 +27,7 @@ static char *without_foreign_syntax(const char *value)
         {"^Minutes\\s*\\((.*)\\)$", "\\1 min"},
         {"^Hours\\s*\\((.*)\\)$", "\\1 h"},
         {"^(\\d+)\\.0*$", "\\1"},
+        {"^(\\d+),(\\d\\d?)(?![\\d,])", "\\1.\\2"},              /* a decimal comma */
         {"^=\\s*", ""},
         {"^(-1|(?i)inf|infinite|infinity|none|no limit)$", "unlimited"},
     };
@@ -64,7 +65,7 @@ static const char *likely_unit(const sim_key *key, double number)
     }
 }
 
-/* For a bare number, or a count such as `10k`; otherwise NULL. g_free. */
+/* For a bare number, or a count or rate such as `10k`; otherwise NULL. g_free. */
 static char *with_likely_unit(const sim_key *key, const char *text)
 {
     char *end;
@@ -73,6 +74,8 @@ static char *with_likely_unit(const sim_key *key, const char *text)
         return NULL;
     if (key->kind == SIM_KEY_INT && *end && strchr("kKM", *end) && end[1] == '\0')
         return g_strdup_printf("%.12g", number * (*end == 'M' ? 1e6 : 1e3));
+    if (key->kind == SIM_KEY_RATE && *end && strchr("kMG", *end) && end[1] == '\0')
+        return g_strdup_printf("%.12g %cbit/s", number, *end);
     const char *unit = *end == '\0' ? likely_unit(key, number) : NULL;
     if (key->kind == SIM_KEY_SHARE && (number < 1 || (number < 2 && strchr(text, '.'))))
         number *= 100;
