@@ -1,5 +1,5 @@
 /* Notes on conditions that distort a policy's results and that no metric shows.
- * analysis/base/hazards.h recognises these notes by their beginnings.
+ * analysis/base/hazard_kinds.c recognises these notes by their beginnings.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include <string.h>

@@ -56,10 +56,40 @@ static const char *ike_backlog_note(analysis_results *r, const char *ids)
                           "ipsec.ike-init-time and ipsec.ike-auth-time, or add agents", waits);
 }
 
+/* SQL: a setting and a metric of the run `run`. */
+#define SETTING(KEY) "(SELECT value FROM run_param WHERE run_id = run.run_id AND key = " KEY ")"
+#define MEASURED(NAME) \
+    "(SELECT value FROM metric WHERE run_id = run.run_id AND node_id IS NULL AND name = " NAME ")"
+/* SQL: the queue occupancy, as a share, above which the policy reacts; NULL for other policies. */
+#define QUEUE_THRESHOLD \
+    "quantity(" SETTING("CASE " SETTING("'policy.name'") " WHEN 'threshold' THEN 'policy.high'" \
+                        " WHEN 'hybrid' THEN 'policy.light' END") ") / 100"
+
+/* Thresholds are shares of reference-packets and reference-bytes, not of the buffer. */
+static const char *small_buffers_note(analysis_results *r, const char *ids)
+{
+    if (!analysis_has_table(r, "measured_loss"))
+        return NULL;
+    g_autofree char *runs = analysis_text(r,
+        "SELECT group_concat(printf('%%d of %%d runs under %%s', hit, runs, policy), ', ') FROM"
+        " (SELECT policy, count(*) AS runs, total(" SETTING("'policy.queue-signal'") " <> 'rate'"
+        "  AND EXISTS (SELECT 1 FROM measured_loss WHERE run_id = run.run_id"
+        "   AND cause = 'queue-full') AND " QUEUE_THRESHOLD " >= max("
+        MEASURED("'peak_queue_packets'") " / quantity(" SETTING("'policy.reference-packets'") "),"
+        MEASURED("'peak_queue_bytes'") " / quantity(" SETTING("'policy.reference-bytes'") ")))"
+        "  AS hit FROM run WHERE run_id IN (%s) GROUP BY policy HAVING hit > 0)", ids);
+    if (!runs)
+        return NULL;
+    return analysis_print("buffers overflowed without exceeding the policy's queue threshold, so "
+                          "it saw no agent as busy (%s). Lower policy.reference-packets to the "
+                          "size of the buffer", runs);
+}
+
 GPtrArray *analysis_bottleneck_notes(analysis_results *r, const char *ids)
 {
     GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
-    const char *const all[] = {overloaded_links_note(r, ids), ike_backlog_note(r, ids)};
+    const char *const all[] = {overloaded_links_note(r, ids), ike_backlog_note(r, ids),
+                               small_buffers_note(r, ids)};
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++)
         if (all[i])
             g_ptr_array_add(notes, g_strdup(all[i]));

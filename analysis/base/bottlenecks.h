@@ -1,4 +1,5 @@
-/* Bottlenecks that the queues and loads of agents do not show: links, and the processing of IKE.
+/* Bottlenecks that the queues and loads of agents do not show: links, the processing of IKE, and
+ * buffers that are too small for the policy to notice an overload.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once

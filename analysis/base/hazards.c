@@ -4,7 +4,7 @@
 
 #include "analysis/base/bottlenecks.h"
 
-static GPtrArray *recorded_hazards(analysis_results *r, const char *ids)
+GPtrArray *analysis_recorded_hazards(analysis_results *r, const char *ids)
 {
     /* A sweep may reuse a run that was made outside it, whose point then has no name. Points are
      * named but never counted, since the runs of a policy that lacks the swept key belong to all
@@ -33,7 +33,7 @@ static GPtrArray *recorded_hazards(analysis_results *r, const char *ids)
 
 GPtrArray *analysis_hazard_notes(analysis_results *r, const char *ids)
 {
-    GPtrArray *notes = recorded_hazards(r, ids);
+    GPtrArray *notes = analysis_recorded_hazards(r, ids);
     g_ptr_array_extend_and_steal(notes, analysis_bottleneck_notes(r, ids));
     return notes;
 }

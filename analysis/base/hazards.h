@@ -3,28 +3,14 @@
 
 #pragma once
 
+#include "analysis/base/hazard_kinds.h"
 #include "analysis/base/results.h"
 
-/* A condition on table `note`: the note says that many packets of the run bypassed the agents. */
-#define ANALYSIS_IS_BYPASS "text GLOB 'delays are those of tunnelled*'"
-/* Another condition on table `note`. A sample has this note, but no counts of rejections. */
-#define ANALYSIS_IS_REJECTION "text GLOB 'agents refused sessions at max-bindings*'"
-
-/* A condition on table `note`. These are the notes of models/hazard_notes.c, and that of
- * models/world.c about nodes that a reassignment leaves without an agent. */
-#define ANALYSIS_IS_HAZARD                                                                  \
-    "(text GLOB 'reassignments were ordered*' OR text GLOB 'home agent discovery stalled*'" \
-    " OR text GLOB 'the start may bias*' OR text GLOB 'the results are unreliable*'"        \
-    " OR text GLOB 'the backhaul of site*' OR text GLOB 'reassigned nodes lose their*'"     \
-    " OR " ANALYSIS_IS_BYPASS " OR text GLOB 'the oracle is no ideal*'"                     \
-    " OR " ANALYSIS_IS_REJECTION                                                            \
-    " OR text GLOB 'max-bindings limits each VRRP group*'"                                  \
-    " OR text GLOB 'heartbeats do not report*' OR text GLOB 'a drain took over*'"           \
-    " OR text GLOB 'an agent declared a working peer*' OR text GLOB 'a hung agent *'"       \
-    " OR text GLOB 'full queues dropped registration*'"                                     \
-    " OR text GLOB 'switch messages went to*' OR text GLOB 'nodes refresh their bindings*'" \
-    " OR text GLOB 'most lost packets*' OR text GLOB 'the queue of a master*'"              \
-    " OR text GLOB 'the policy takes capacities*' OR text GLOB 'packet gaps are rounded*')"
+/* Conditions on table `note`; see hazard_kinds.h. A sample has the note on rejections, but no
+ * counts of them. */
+#define ANALYSIS_IS_HAZARD "(hazard(text) IS NOT NULL)"
+#define ANALYSIS_IS_BYPASS "hazard(text) = 'bypass'"
+#define ANALYSIS_IS_REJECTION "hazard(text) = 'rejection'"
 
 /* SQL: table `note` for the runs %s, with the rowid as `at`, and with one wording for each hazard.
  * The first sentence of a hazard is its finding. The advice after it may depend on the policy or on
@@ -44,5 +30,7 @@ enum { ANALYSIS_MOST_NAMED_POINTS = 3 };    /* of a sweep, in a note on some of 
 
 /* The hazards of these runs ("1, 2"). Each begins with the runs that have it: "under fair, " if all
  * runs of that policy do, or else "in 3 of 20 runs under fair, ". If these are only a few points
- * of a sweep, it names them too. The notes of analysis_bottleneck_notes follow. */
+ * of a sweep, it names them too. */
+GPtrArray *analysis_recorded_hazards(analysis_results *results, const char *ids);
+/* Returns those notes, followed by analysis_bottleneck_notes. */
 GPtrArray *analysis_hazard_notes(analysis_results *results, const char *ids);

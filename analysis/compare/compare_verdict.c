@@ -363,8 +363,8 @@ static void put_changes(const verdict *v)
     if (!has_paired_values(v))
         analysis_format_wrap(v->out, "Not compared: no replication has a value under both.");
     else if (*uncounted)
-        analysis_format_wrap(v->out, analysis_print("No verdict: %s cannot be compared.",
-                                                    uncounted));
+        analysis_format_wrap(v->out, analysis_print("No verdict: %s cannot be compared, and no "
+                                                    "other metric shows a benefit.", uncounted));
     else if (cost->len > 0)
         analysis_format_wrap(v->out, analysis_print("It shows no benefit that is significant%s.",
             has_small_difference(v) ? " and large enough to matter" : ""));

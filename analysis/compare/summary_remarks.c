@@ -14,6 +14,7 @@
 #include "analysis/base/probes.h"
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
+#include "analysis/base/short_notes.h"
 #include "analysis/base/transient.h"
 
 static void put_incomplete(analysis_results *r, const char *ids, GString *out)
@@ -55,6 +56,10 @@ static void put_summary_notes(analysis_results *r, const char *ids, const analys
     for (guint i = notes->len; style->told && i-- > 0;)
         if (g_hash_table_find(style->told, is_end_of_note, g_ptr_array_index(notes, i)))
             g_ptr_array_remove_index(notes, i);
+    if (style->brief) {
+        g_autoptr(GPtrArray) in_full = notes;
+        notes = analysis_short_notes(in_full);
+    }
     const char *coarse = style->brief ? brief_outage_note(r, ids) : NULL;
     if (coarse)
         g_ptr_array_insert(notes, 0, g_strdup_printf("%c%s", g_ascii_tolower(*coarse), coarse + 1));

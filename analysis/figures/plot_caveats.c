@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/agent_limit.h"
+#include "analysis/base/bottlenecks.h"
 #include "analysis/base/format.h"
 #include "analysis/base/hazards.h"
 #include "analysis/base/idle_failure.h"
@@ -16,6 +17,7 @@
 #include "analysis/base/reliability.h"
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
+#include "analysis/base/short_notes.h"
 #include "analysis/base/transient.h"
 #include "analysis/figures/plot_draw.h"
 
@@ -53,9 +55,13 @@ static void tell_early_downtime(analysis_plot *p)
 void analysis_plot_tell_hazards(analysis_plot *p)
 {
     g_autoptr(GPtrArray) notes = analysis_other_hazard_notes(p->results, p->ids);
-    ANALYSIS_EACH(const char, note, notes)
-        if (!strstr(note, "delays are those of"))       /* the axis of a delay says so */
-            analysis_plot_warn_note(p, note);
+    g_ptr_array_extend_and_steal(notes, analysis_bottleneck_notes(p->results, p->ids));
+    for (guint i = notes->len; i-- > 0;)
+        if (analysis_hazard_is(notes->pdata[i], "bypass"))      /* The axis of a delay says so. */
+            g_ptr_array_remove_index(notes, i);
+    g_autofree char *findings = analysis_short_findings(notes);
+    if (*findings)
+        g_string_append_printf(p->warnings, "%s%s", p->warnings->len > 0 ? " " : "", findings);
     tell_early_downtime(p);
 }
 
@@ -120,10 +126,14 @@ void analysis_plot_tell_metric(analysis_plot *p, const char *metric)
 
 void analysis_plot_tell_stalls(analysis_plot *p, const char *metric)
 {
-    if (p->subject->loss_misranks &&
-        (g_str_has_prefix(metric, "loss_ratio") || g_str_has_prefix(metric, "lost_packets")))
+    if (!g_str_has_prefix(metric, "loss_ratio") && !g_str_has_prefix(metric, "lost_packets"))
+        return;
+    if (p->subject->loss_misranks)
         analysis_plot_subtitle(p, "Stalled downloads lose few packets: the loss hides that some "
                                   "runs have much slower downloads");
+    else if (analysis_plot_has_downloads(p))
+        analysis_plot_subtitle(p, "Downloads slow down or stall instead of losing packets, so a "
+                                  "low loss does not show good service");
 }
 
 void analysis_plot_tell_unscaled(analysis_plot *p, const char *what)
