@@ -2,6 +2,8 @@
 
 #include "analysis/base/grid.h"
 
+#include <string.h>
+
 #include "analysis/base/format.h"
 
 enum { GAP = 2, LEAST_WIDTH = 8 };
@@ -44,29 +46,37 @@ void analysis_grid_free(analysis_grid *grid)
     g_free(grid);
 }
 
-static void add_heading_word(const grid_column *column, const char *word)
+/* The end of the word at `text`. The dot in the name of a key ends a word too. */
+static const char *heading_word_end(const char *text)
 {
-    GPtrArray *lines = column->lines;
-    const char *last = lines->len > 0 ? lines->pdata[lines->len - 1] : NULL;
-    if (!last || text_width(last) + 1 + text_width(word) > column->width) {
-        g_ptr_array_add(lines, g_strdup(word));
-        return;
+    text += strspn(text, " ");
+    text += strcspn(text, " .");
+    return *text == '.' ? text + 1 : text;
+}
+
+GPtrArray *analysis_heading_lines(const char *heading, int *width)
+{
+    for (const char *word = heading; *word; word = heading_word_end(word)) {
+        word += strspn(word, " ");
+        *width = MAX(*width, (int)g_utf8_strlen(word, heading_word_end(word) - word));
     }
-    char *longer = g_strconcat(last, " ", word, NULL);
-    g_ptr_array_remove_index(lines, lines->len - 1);
-    g_ptr_array_add(lines, longer);
+    GPtrArray *lines = g_ptr_array_new_with_free_func(g_free);
+    for (const char *line = heading; *line;) {
+        const char *end = heading_word_end(line);
+        while (*end && g_utf8_strlen(line, heading_word_end(end) - line) <= *width)
+            end = heading_word_end(end);
+        g_ptr_array_add(lines, g_strndup(line, (gsize)(end - line)));
+        line = end + strspn(end, " ");
+    }
+    return lines;
 }
 
 void analysis_grid_add(analysis_grid *grid, const char *heading, const char *const *cells)
 {
-    grid_column column = {g_ptr_array_new_with_free_func(g_free), LEAST_WIDTH};
-    g_auto(GStrv) words = g_strsplit(heading, " ", -1);
-    for (char **word = words; *word; word++)
-        column.width = MAX(column.width, text_width(*word));
+    grid_column column = {.width = LEAST_WIDTH};
     for (guint i = 0; i < grid->n_rows; i++)
         column.width = MAX(column.width, text_width(cells[i]));
-    for (char **word = words; *word; word++)
-        add_heading_word(&column, *word);
+    column.lines = analysis_heading_lines(heading, &column.width);
     for (guint i = 0; i < grid->n_rows; i++)
         g_ptr_array_add(column.lines, g_strdup(cells[i]));
     g_array_append_val(grid->columns, column);

@@ -15,3 +15,6 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_grid, analysis_grid_free)
 /* Adds a column with a cell for each row. The texts are copied. */
 void analysis_grid_add(analysis_grid *grid, const char *heading, const char *const *cells);
 void analysis_grid_print(const analysis_grid *grid, GString *out);
+
+/* Wraps the heading of a column. *width grows if a word is longer. */
+GPtrArray *analysis_heading_lines(const char *heading, int *width);
