@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/failure_loss.h"
 #include "analysis/base/format.h"
 #include "analysis/base/samples.h"
 
@@ -550,6 +551,9 @@ analysis_distribution *analysis_distribution_during(analysis_results *r, const a
     c.d->overloaded = overloaded.n == runs->run_ids->len ? overloaded.mean : NAN;
     const analysis_sample unserved = analysis_metric(r, runs, "loss_before_agent");
     c.d->unserved = unserved.n > 0 ? unserved.mean : 0;
+    c.d->failure_loss = analysis_loss_during_failures(r, runs);
+    c.d->hides_failure_loss = c.d->failure_loss >= ANALYSIS_LEAST_UNSERVED &&
+                              c.d->failure_loss > 2 * analysis_metric(r, runs, "loss_ratio").mean;
     return c.d;
 }
 

@@ -69,6 +69,8 @@ typedef struct analysis_distribution {
     /* has_left is false if agents were absent only at first, before a time in which all served. */
     bool has_left;
     double unserved;            /* share of the packets lost before an agent, which add no load */
+    double failure_loss;        /* see analysis_loss_during_failures */
+    bool hides_failure_loss;    /* that loss is noticeable, and far above that of the whole runs */
     /* The remaining values are means over windows, or NAN if there are no windows. If `limited` is
      * false, loads are in bit/s, and all agents have the same weight. */
     analysis_sample highest, lowest;    /* of all agents, whatever their pools; a value per run */
@@ -86,7 +88,7 @@ typedef struct analysis_distribution {
 analysis_distribution *analysis_distribution_of(analysis_results *results,
                                                 const analysis_runs *runs, bool by_name);
 /* Like analysis_distribution_of, but only for the windows of `period`. `overloaded`, `incomplete`,
- * `absent`, `unserved`, and the ranks of queues and losses still cover whole runs. */
+ * `absent`, the losses, and the ranks of queues still cover whole runs. */
 analysis_distribution *analysis_distribution_during(analysis_results *results,
                                                     const analysis_runs *runs, bool by_name,
                                                     analysis_service_period period);

@@ -219,10 +219,10 @@ static void add_sparseness(analysis_results *results, const analysis_cases *outa
 {
     a->coarse_s = analysis_coarse_resolution_s(results, outages->run_ids, name);
     a->downward_bias_s = analysis_outage_bias_s(results, outages);
-    const bool are_too_short = a->coarse_s > 0
+    a->too_sparse = a->coarse_s > 0
         ? a->coarse_s > ANALYSIS_IDLE_GAP_S
         : a->downward_bias_s > 0 || analysis_outages_are_untimed(results, outages);
-    a->lower_bound = a->lower_bound || are_too_short;
+    a->lower_bound = a->lower_bound || a->too_sparse;
 }
 
 bool analysis_is_inexact(const analysis_accuracy *a)
@@ -242,6 +242,13 @@ const char *analysis_bound_words(const analysis_accuracy *a)
     if (!a->lower_bound)
         return "roughly ";
     return a->overshoot_s == 0 && a->coarse_s == 0 ? "at least " : "probably at least ";
+}
+
+const char *analysis_duration_words(const analysis_accuracy *a, double seconds)
+{
+    if (a->unresolved_below_s > 0)
+        return analysis_print("less than %s", analysis_format_seconds(a->unresolved_below_s));
+    return analysis_print("%s%s", analysis_bound_words(a), analysis_format_seconds(seconds));
 }
 
 /* Returns true if some nodes of a failed agent lost no packet, and the reason may be that their
@@ -318,6 +325,9 @@ analysis_accuracy analysis_outages_accuracy(analysis_results *results,
     a.lower_bound = a.censored;
     add_sparseness(results, outages, row->name, &a);
     a.overshoot_s = a.censored ? analysis_overshoot_s(results, outages, 0) : 0;
+    if (!analysis_is_inexact(&a))
+        a.unresolved_below_s = analysis_unresolved_below_s(
+            results, outages->run_ids, row, analysis_survival_of(results, outages).mean_s);
     return a;
 }
 

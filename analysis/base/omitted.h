@@ -27,8 +27,8 @@ typedef struct analysis_accuracy {
     double downward_bias_s;     /* see analysis_outage_bias_s */
     /* The value counts outages or nodes, and some outages probably fell between two packets. */
     bool misses_outages;
-    /* The value is censored, or the nodes send so rarely that their outages appear too short. */
-    bool lower_bound;
+    bool too_sparse;            /* the nodes send so rarely that their outages appear too short */
+    bool lower_bound;           /* the value is likely too low, for any of these reasons */
     /* A censored Kaplan-Meier estimate is no strict bound, and can be too high by this much. It is
      * 0 for other values, and NAN if the results do not have the single cases. */
     double overshoot_s;
@@ -45,6 +45,8 @@ analysis_accuracy analysis_runs_accuracy(analysis_results *results, const analys
                                          const analysis_metric_row *row);
 /* Returns the words that precede the value in a sentence, such as "at least ", or "". */
 const char *analysis_bound_words(const analysis_accuracy *accuracy);
+/* Returns a duration for a sentence: "3 s", "at least 3 s", or "less than 3 s" if unresolved. */
+const char *analysis_duration_words(const analysis_accuracy *accuracy, double seconds);
 /* Is the value a lower bound, or an outage duration whose resolution is poor (coarse_s)? */
 bool analysis_is_inexact(const analysis_accuracy *accuracy);
 /* Is the value a duration of which only the lower bound 0 is known? */

@@ -213,7 +213,7 @@ static const char *both_notes(const char *first, const char *second)
     return first ? first : second;
 }
 
-static const char *coarseness_note(analysis_results *r, const char *ids)
+const char *analysis_outage_timing_note(analysis_results *r, const char *ids)
 {
     const char *sampled = sampling_note(r, ids), *sparse = sparse_traffic_note(r, ids);
     if (sampled && sparse)
@@ -270,7 +270,7 @@ static const char *outage_scope_note(analysis_results *r, const char *ids)
 
 const char *analysis_outage_accuracy_note(analysis_results *r, const char *ids)
 {
-    return both_notes(coarseness_note(r, ids), outage_scope_note(r, ids));
+    return both_notes(analysis_outage_timing_note(r, ids), outage_scope_note(r, ids));
 }
 
 const char *analysis_mean_outage_note(analysis_results *r, const char *ids)

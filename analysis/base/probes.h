@@ -17,9 +17,11 @@ const char *analysis_probe_note(analysis_results *results, const char *ids);
  * traffic, returns a note that says so and gives the remedy, without a final full stop. Otherwise
  * NULL. */
 const char *analysis_unmeasured_outages_note(analysis_results *results, const char *ids);
-/* Returns analysis_unmeasured_outages_note together with any of these warnings: packets were too
- * sparse to time the outages, fluid mode cannot resolve the outages, or they include some that the
- * failover did not cause (outage_scope.h). */
+/* Returns a note if packets were too sparse to time the outages, or if fluid mode cannot resolve
+ * them. Otherwise NULL. */
+const char *analysis_outage_timing_note(analysis_results *results, const char *ids);
+/* Returns both of these notes, together with those on outages that the failover did not cause
+ * (outage_scope.h). */
 const char *analysis_outage_accuracy_note(analysis_results *results, const char *ids);
 /* The note for every table that has a mean outage: analysis_outage_totals_note, followed by
  * analysis_outage_accuracy_note. */

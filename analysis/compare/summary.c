@@ -9,6 +9,7 @@
 #include "analysis/base/agent_tables.h"
 #include "analysis/base/clock.h"
 #include "analysis/base/distribution.h"
+#include "analysis/base/failure_loss.h"
 #include "analysis/compare/compare.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/losses.h"
@@ -191,6 +192,7 @@ static const char *row_label_of(const table *t, const analysis_metric_row *m)
         return "peak agent queue, packets";
     /* Scripts expect these shorter labels. A heading or a remark supplies what they lack. */
     static const char *const released[][2] = {{"settling_time", "settling time"},
+                                              {"failure_nodes_hit", "nodes hit by failures"},
                                               {"return_share_time", "return to 80 % load"},
                                               {"returns_without_share", "returns below 80 %"},
                                               {"backhaul_rate", "busiest backhaul, Mbit/s"}};
@@ -376,6 +378,11 @@ static void put_summary_losses(table *t)
  * these losses. Runs that lost nothing have none, and neither have those of earlier releases. */
 static const char *main_cause_text(const table *t, const analysis_runs *runs)
 {
+    /* The packets of an outage are dropped in many places, some of which suggest another cause. */
+    const double in_outages = analysis_outage_loss_share(t->results, runs);
+    if (in_outages > 0.5)
+        return analysis_print("outages by failure or drain (%s of the losses)",
+                              analysis_time_share_text(in_outages));
     g_autoptr(sqlite3_stmt) s = analysis_query(t->results, 0,
         "SELECT cause, total(packets) FROM measured_loss WHERE run_id IN (%s) GROUP BY cause"
         " ORDER BY 2 DESC, 1", runs->ids);
@@ -388,7 +395,7 @@ static const char *main_cause_text(const table *t, const analysis_runs *runs)
         all += sqlite3_column_double(s, 1);
     /* Causes that are listed separately may belong together, as those of a handover do. */
     if (most < all / 2)
-        return analysis_print("several, led by %s (%s)", analysis_cause_words(cause),
+        return analysis_print("several; largest: %s (%s)", analysis_cause_words(cause),
                               analysis_time_share_text(most / all));
     return analysis_print("%s (%s of the losses)", analysis_cause_words(cause),
                           analysis_time_share_text(most / all));

@@ -110,6 +110,7 @@ struct failures {
     GArray *outages;                /* model_outage */
     /* int64_t, ns: from an outage's last loss until a packet was sent that arrived */
     GArray *gaps;
+    uint64_t lost_in_outages;       /* application packets, sent after the warm-up */
     uint32_t storm_bu;              /* most Binding Updates of an agent in a second, in any storm */
     uint32_t storm_packets;
 };
@@ -127,6 +128,8 @@ void model_failures_bound(model_measure *m, uint32_t node, uint32_t agent);
 /* A packet was lost, perhaps by a failure. is_by_old_agent: see model_measure_lost_by_move. */
 void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packet, unsigned cause,
                          bool is_by_old_agent);
+/* Counts the lost packet if its node is in an outage. Call it after model_failures_lost. */
+void model_failures_count_loss(model_measure *m, uint32_t node, const sim_packet *packet);
 /* Call this when the router queues a data packet to wait for address resolution. */
 void model_failures_held(model_measure *m, const sim_packet *packet);
 /* The arguments are those of model_measure_delivered. */

@@ -478,6 +478,15 @@ void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packe
         o->is_waiting = model_transfers_is_incomplete(flow);
 }
 
+/* Either direction counts, since probes may time only one of them. The outage of an idle direction
+ * stays open after service has returned, which `served` tells. */
+void model_failures_count_loss(model_measure *m, uint32_t node, const sim_packet *packet)
+{
+    const outage *o = m->failures->nodes[node].direction;
+    if ((o[0].failure && !o[0].served) || (o[1].failure && !o[1].served))
+        m->failures->lost_in_outages += packet->count;
+}
+
 /* The router queues packets for a failed agent for seconds before it drops them (RFC 4861 section
  * 7.2.2). No loss occurs in that time, so a queued packet counts as activity of the application.
  * If the application was idle before the packet, the outage is not extended, because service may

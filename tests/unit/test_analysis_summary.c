@@ -126,7 +126,7 @@ Test(analysis_summary, a_cause_with_under_half_of_the_losses_is_one_of_several)
     put_run("a", 1, 0.8, SIM_RUN_COMPLETE);
     analysis_style style = {.brief = true};
     g_autofree char *text = analysis_summary("x.db", &(int64_t){1}, 1, &style, NULL);
-    has(text, "several, led by agent queue full \\(38 %\\)$");
+    has(text, "several; largest: agent queue full \\(38 %\\)$");
 }
 
 Test(analysis_summary, one_run)
