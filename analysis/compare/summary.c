@@ -71,6 +71,7 @@ static const row move_rows[] = {
     {"ping_pongs", true}, {"outage_mean", true},
     {"outage_max", true}, {"information_age_mean", false}, {"simultaneous_movers", false},
     {"signalling_bytes_per_mn_hour", true}, {"icmp_error_bytes_per_mn_hour", false},
+    {"unanswered_ns_bytes_per_mn_hour", false},
     {"far_traffic", false}, {"backhaul_rate", false}, {"backhaul_load", false},
     {"failed_registrations", false}, {"refused_nodes", false}, {"never_served_nodes", false},
     {"registration_timeouts", false}, {"double_binding_seconds", false},

@@ -579,6 +579,8 @@ static void solicit_again(model_neighbour_cache *cache, wait *w, int64_t now_ns)
 {
     entry *e = entry_due(cache, &w->due);
     if (w->sent == cache->config->probes) {
+        if (cache->ops->unanswered)
+            cache->ops->unanswered(cache->self);
         delete(cache, e, now_ns);
         return;
     }
