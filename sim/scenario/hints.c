@@ -131,6 +131,9 @@ const char *sim_hint_section(const sim_request *request, const char *word, const
     hint = hint ? hint : variant_section_hint(request, word);
     if (hint)
         return hint;
+    if (!*name && g_regex_match_simple("^[a-z][\\w-]*\\d$", word, G_REGEX_RAW, 0))
+        return hint_text("; if that is the name of an agent, write [home-agent %s]. `mip6sim list "
+                         "keys` has all sections", word);
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (size_t i = 0; i < request->n_groups; i++)
         g_ptr_array_add(names, (gpointer)request->groups[i]->name);
