@@ -6,6 +6,7 @@
 
 #include "models/config/config_failures.h"
 #include "models/config/config_ipsec.h"
+#include "models/config/config_nodes.h"
 #include "models/config/config_system.h"
 #include "models/config/narrow_backhaul.h"
 #include "models/config/start.h"
@@ -78,6 +79,26 @@ static const char *oracle_limitation(const model_hazards *z, bool is_bypassed)
         return "the oracle is no ideal reference here: it also balances the traffic that bypasses "
                "the agents. Use the metric peak_load_lpt instead";
     return NULL;
+}
+
+static bool attempts_route_optimisation(const model_settings *s)
+{
+    bool any = s->mobile_nodes->route_optimise_ppm > 0;
+    for (uint32_t i = 0; i < s->n_classes; i++)
+        any = any || s->classes[i].own->route_optimise_ppm > 0;
+    return any;
+}
+
+/* Each correspondent draws its support, so with few of them even a share above 0 may give none. */
+static void unused_route_optimisation_note(const model_hazards *z,
+                                           void (*line)(void *user, const char *text), void *user)
+{
+    const model_settings *s = z->world->run.settings;
+    const int64_t support_ppm = s->correspondents->route_optimise_ppm;
+    if (attempts_route_optimisation(s) &&
+        (support_ppm == 0 || (support_ppm < 1000000 && z->direct == 0)))
+        line(user, "no packet used route optimisation, which the correspondents must support too. "
+                   "Raise correspondents.route-optimise");
 }
 
 static void bypass_notes(const model_hazards *z, void (*line)(void *user, const char *text),
@@ -370,6 +391,7 @@ void model_hazards_notes(const model_hazards *z, void (*line)(void *user, const 
     failover_signalling_notes(z, line, user);
     misdirected_switch_note(z, line, user);
     bypass_notes(z, line, user);
+    unused_route_optimisation_note(z, line, user);
     rounding_note(z->world, line, user);
     const char *start = model_start_note(z->world->run.settings);
     if (start)

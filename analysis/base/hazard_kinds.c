@@ -14,6 +14,7 @@ static const analysis_hazard_kind kinds[] = {
     {"start", .beginning = "the start may bias"},
     {"oracle", .beginning = "the oracle is no ideal"},
     {"bypass", .beginning = "delays are those of tunnelled"},
+    {"no-bypass", .beginning = "no packet used route optimisation"},
     {"backhaul", .beginning = "the backhaul of site"},
     {"abandoned", .beginning = "reassigned nodes lose their"},
     {"clipped-capacity", .beginning = "the policy takes capacities"},

@@ -5,6 +5,7 @@
 #include <math.h>
 
 #include "analysis/base/format.h"
+#include "analysis/base/omitted.h"
 
 #define LOSS_RATIO "name = 'loss_ratio' AND node_id IS NULL AND value IS NOT NULL"
 
@@ -38,6 +39,29 @@ const char *analysis_run_backlog_words(analysis_results *r, int64_t run_id, cons
                                   loss_percent(sqlite3_column_double(s, 1)));
 }
 
+const char *analysis_download_time_text(analysis_results *r, const analysis_runs *runs)
+{
+    const analysis_metric_row *row = analysis_metric_row_find("download_time_mean");
+    const analysis_sample time = analysis_metric(r, runs, row->name);
+    if (time.n == 0)
+        return NULL;
+    return analysis_print("%s%s", analysis_runs_understate(r, runs, row) ? "≥ " : "",
+                          analysis_value_text(ANALYSIS_SECONDS, time.mean));
+}
+
+const char *analysis_run_download_words(analysis_results *r, int64_t run_id, const char *ids)
+{
+    g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
+    const analysis_runs all = {.ids = (char *)ids};
+    const char *own = analysis_download_time_text(r, &(analysis_runs){.ids = id});
+    if (!own)
+        return "";
+    if (analysis_metric(r, &all, "download_time_mean").n < 2)
+        return analysis_print(", download time %s", own);
+    return analysis_print(", download time %s (mean: %s)", own,
+                          analysis_download_time_text(r, &all));
+}
+
 const char *analysis_run_loss_words(analysis_results *r, int64_t run_id, int *replications)
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
@@ -55,9 +79,10 @@ const char *analysis_run_loss_words(analysis_results *r, int64_t run_id, int *re
     if (!is_known)
         return NULL;
     const char *own = loss_percent(sqlite3_column_double(s, 0));
-    const char *backlog = analysis_run_backlog_words(r, run_id,
-        n > 0 ? analysis_column(s, 3) : analysis_print("%" G_GINT64_FORMAT, run_id));
-    return n < 2 ? analysis_print("%s lost%s", own, backlog)
+    const char *ids = n > 0 ? analysis_column(s, 3) : analysis_print("%" G_GINT64_FORMAT, run_id);
+    const char *rest = analysis_print("%s%s", analysis_run_backlog_words(r, run_id, ids),
+                                      analysis_run_download_words(r, run_id, ids));
+    return n < 2 ? analysis_print("%s lost%s", own, rest)
                  : analysis_print("%s lost (mean of %d runs: %s)%s", own, n,
-                                  loss_percent(sqlite3_column_double(s, 1)), backlog);
+                                  loss_percent(sqlite3_column_double(s, 1)), rest);
 }

@@ -25,3 +25,9 @@ const char *analysis_run_backlog_words(analysis_results *results, int64_t run_id
  * has no loss ratio. *replications, if given, is the number of runs in the mean. Do not free the
  * text. */
 const char *analysis_run_loss_words(analysis_results *results, int64_t run_id, int *replications);
+
+/* Returns the mean download time of these runs, as in "≥ 2.28 s"; NULL without downloads. */
+const char *analysis_download_time_text(analysis_results *results, const analysis_runs *runs);
+/* Returns ", download time 2.28 s (mean: 1.73 s)", where the mean is that of the runs `ids`; or ""
+ * without downloads. analysis_run_loss_words ends with these words. */
+const char *analysis_run_download_words(analysis_results *results, int64_t run_id, const char *ids);

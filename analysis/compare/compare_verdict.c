@@ -327,6 +327,15 @@ static char *uncounted_metrics(const verdict *v)
     return join_parts(names, " and ");
 }
 
+/* Has --by-class left out a metric that is otherwise tested? */
+static bool omits_classless(const verdict *v)
+{
+    ANALYSIS_EACH(const analysis_compared, m, v->c->metrics)
+        if (m->lacks_classes)
+            return true;
+    return false;
+}
+
 static bool has_paired_values(const verdict *v)
 {
     ANALYSIS_EACH(const analysis_compared, m, v->c->metrics)
@@ -366,10 +375,13 @@ static void put_changes(const verdict *v)
         analysis_format_wrap(v->out, analysis_print("No verdict: %s cannot be compared, and no "
                                                     "other metric shows a benefit.", uncounted));
     else if (cost->len > 0)
-        analysis_format_wrap(v->out, analysis_print("It shows no benefit that is significant%s.",
+        analysis_format_wrap(v->out, analysis_print("It shows no benefit%s that is significant%s.",
+            omits_classless(v) ? " among the metrics of classes" : "",
             has_small_difference(v) ? " and large enough to matter" : ""));
     else
-        analysis_format_wrap(v->out, analysis_print("No metric is significantly better or worse%s.",
+        analysis_format_wrap(v->out, analysis_print(
+            "No metric%s is significantly better or worse%s.",
+            omits_classless(v) ? " of classes" : "",
             has_small_difference(v) ? " by enough to matter" : ""));
 }
 

@@ -113,6 +113,9 @@ void analysis_plot_tell_metric(analysis_plot *p, const char *metric)
         tell_outage_totals(p);
     if (g_str_has_prefix(metric, "failure_"))
         analysis_plot_tell_probes(p);
+    if (g_str_has_prefix(metric, "peak_load"))
+        analysis_plot_warn(p, "This is a mean over time, so the load was higher at times. For the "
+                              "maximum, use --metric busiest_load");
     if (strcmp(metric, "peak_queue_packets") == 0 &&
         analysis_runs_with_full_queue(p->results, p->ids) > 0)
         analysis_plot_warn(p, "Some queues were full: their peak is only the buffer size");

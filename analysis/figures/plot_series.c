@@ -329,7 +329,9 @@ static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id, bool 
         if (all.n > 1)
             label = analysis_print("%s (mean of %zu runs: %s)", label, all.n,
                                    analysis_plot_percent(all.mean));
-        label = analysis_print("%s%s", label, analysis_plot_download_words(p->subject, &run, ", "));
+        if (p->subject->loss_misranks)
+            label = analysis_print("%s%s", label, analysis_run_download_words(
+                p->results, run_id, analysis_plot_group(p, g)->ids));
     }
     const char *backlog = analysis_run_backlog_words(p->results, run_id,
                                                      analysis_plot_group(p, g)->ids);

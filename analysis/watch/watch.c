@@ -56,10 +56,8 @@ static const char *watched_label(const analysis_subject *t, int64_t run_id, cons
         "SELECT ', replication ' || replication FROM run WHERE run_id = %" G_GINT64_FORMAT
         " AND (SELECT count(DISTINCT replication) FROM run WHERE run_id IN (%s)) > 1", run_id,
         t->ids);
-    const analysis_runs run = {.ids = (char *)analysis_print("%" G_GINT64_FORMAT, run_id)};
-    return analysis_print("%s%s%s%s%s", t->labels[g], replication ? replication : "",
-                          loss ? ", " : "", loss ? loss : "",
-                          analysis_plot_download_words(t, &run, ", "));
+    return analysis_print("%s%s%s%s", t->labels[g], replication ? replication : "",
+                          loss ? ", " : "", loss ? loss : "");
 }
 
 static char *data_of(const analysis_subject *subject, const analysis_watch_options *options)
