@@ -2,12 +2,35 @@
 
 #include "analysis/base/decisions.h"
 
+#include <math.h>
 #include <string.h>
+
+#include "analysis/base/samples.h"
 
 bool analysis_has_rates(analysis_results *results, int64_t run_id)
 {
     return analysis_any(results, "SELECT 1 FROM run_param WHERE run_id = %" G_GINT64_FORMAT
                                  " AND key = 'policy.queue-signal' AND value = 'rate'", run_id);
+}
+
+bool analysis_counts_per_capacity(analysis_results *results, int64_t run_id)
+{
+    g_autofree char *advertised = analysis_recorded(results, run_id, "policy.advertise-capacity");
+    g_autofree char *normalised = analysis_recorded(results, run_id, "policy.normalise-count");
+    if (g_strcmp0(advertised, "on") != 0 || g_strcmp0(normalised, "off") == 0)
+        return false;
+    g_autoptr(GPtrArray) groups = analysis_group_runs(results, &run_id, 1, NULL);
+    if (!groups)
+        return false;
+    const analysis_runs *run = groups->pdata[0];
+    g_autoptr(GPtrArray) agents = analysis_agents(results, run->ids);
+    double least = INFINITY, most = 0;
+    ANALYSIS_EACH(const char, agent, agents) {
+        const double bps = analysis_agent_server(results, run, agent).capacity_bps;
+        least = fmin(least, bps);
+        most = fmax(most, bps);
+    }
+    return least > 0 && least < most;
 }
 
 const char *analysis_branch_words(const char *branch)

@@ -31,6 +31,10 @@
 /* Do the run's agents advertise forwarding rates instead of queue lengths? */
 bool analysis_has_rates(analysis_results *results, int64_t run_id);
 
+/* Do the run's agents have unequal capacities that its policy may take into account? Node counts
+ * are then comparable only per unit of capacity. */
+bool analysis_counts_per_capacity(analysis_results *results, int64_t run_id);
+
 /* Text for an ANALYSIS_BRANCH, to follow "ha2 moved it because": "it was busy, and another agent
  * was lightly loaded". An unknown branch is taken for the words of an external policy program. */
 const char *analysis_branch_words(const char *branch);

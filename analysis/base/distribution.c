@@ -551,9 +551,7 @@ analysis_distribution *analysis_distribution_during(analysis_results *r, const a
     c.d->overloaded = overloaded.n == runs->run_ids->len ? overloaded.mean : NAN;
     const analysis_sample unserved = analysis_metric(r, runs, "loss_before_agent");
     c.d->unserved = unserved.n > 0 ? unserved.mean : 0;
-    c.d->failure_loss = analysis_loss_during_failures(r, runs);
-    c.d->hides_failure_loss = c.d->failure_loss >= ANALYSIS_LEAST_UNSERVED &&
-                              c.d->failure_loss > 2 * analysis_metric(r, runs, "loss_ratio").mean;
+    c.d->failure_loss = analysis_peak_failure_loss(r, runs);
     return c.d;
 }
 

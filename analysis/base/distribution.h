@@ -69,8 +69,7 @@ typedef struct analysis_distribution {
     /* has_left is false if agents were absent only at first, before a time in which all served. */
     bool has_left;
     double unserved;            /* share of the packets lost before an agent, which add no load */
-    double failure_loss;        /* see analysis_loss_during_failures */
-    bool hides_failure_loss;    /* that loss is noticeable, and far above that of the whole runs */
+    double failure_loss;        /* see analysis_peak_failure_loss */
     /* The remaining values are means over windows, or NAN if there are no windows. If `limited` is
      * false, loads are in bit/s, and all agents have the same weight. */
     analysis_sample highest, lowest;    /* of all agents, whatever their pools; a value per run */

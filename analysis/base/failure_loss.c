@@ -4,26 +4,33 @@
 
 #include <math.h>
 
+#include "analysis/base/probes.h"
+
 double analysis_outage_loss_share(analysis_results *r, const analysis_runs *runs)
 {
+    if (analysis_probe_note(r, runs->ids))
+        return NAN;
     const analysis_sample part = analysis_metric(r, runs, "failure_lost_packets");
     const analysis_sample all = analysis_metric(r, runs, "lost_packets");
     return part.n == all.n && all.mean > 0 ? part.mean / all.mean : NAN;
 }
 
-/* A row of failure_second has the end of its second. DISTINCT counts a second once if failures
- * overlap. */
-double analysis_loss_during_failures(analysis_results *r, const analysis_runs *runs)
+/* A row of failure_second has the end of its second. The windows of a failure follow each other
+ * from its start, or from the end of the warm-up, and the last one may outlast the failure. */
+double analysis_peak_failure_loss(analysis_results *r, const analysis_runs *runs)
 {
     if (!analysis_has_table(r, "failure_second"))
         return NAN;
     return analysis_number(r,
-        "WITH seconds AS (SELECT DISTINCT run_id, t_ns, lost_packets, delivered_packets"
-        "  FROM run_param CROSS JOIN failure USING (run_id)"
-        "  CROSS JOIN failure_second USING (run_id) WHERE run_id IN (%s)"
-        "  AND key = 'scenario.warm-up' AND t_ns > max(began_ns, 1e9 * quantity(value))"
-        "  AND t_ns < coalesce(ended_ns, 9e18) + 1e9)"
-        " SELECT avg(ratio) FROM (SELECT total(lost_packets)"
-        "  / total(lost_packets + delivered_packets) AS ratio FROM seconds GROUP BY run_id)",
+        "WITH periods AS (SELECT DISTINCT run_id, max(began_ns, 1e9 * quantity(value)) AS from_ns,"
+        "  coalesce(ended_ns, 9e18) AS to_ns FROM run_param CROSS JOIN failure USING (run_id)"
+        "  WHERE run_id IN (%s) AND key = 'scenario.warm-up'),"
+        " windows AS (SELECT run_id,"
+        "  total(lost_packets) / total(lost_packets + delivered_packets) AS ratio"
+        "  FROM periods CROSS JOIN failure_second USING (run_id)"
+        "  WHERE to_ns > from_ns AND t_ns > from_ns AND t_ns < to_ns + 10e9"
+        "  GROUP BY run_id, from_ns, to_ns, CAST((t_ns - from_ns - 1) / 10e9 AS INTEGER)"
+        "  HAVING count(*) = 10)"
+        " SELECT avg(peak) FROM (SELECT max(ratio) AS peak FROM windows GROUP BY run_id)",
         runs->ids);
 }

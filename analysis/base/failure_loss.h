@@ -5,9 +5,10 @@
 
 #include "analysis/base/results.h"
 
-/* Returns the share of the lost packets whose node was in an outage; NAN if it is unknown. */
+/* Returns the share of the lost packets whose node was in an outage. It is NAN if outages were not
+ * measured on all nodes, as with a sample or with probe traffic on some nodes only. */
 double analysis_outage_loss_share(analysis_results *results, const analysis_runs *runs);
 
-/* Returns the loss ratio in the seconds after the warm-up in which some agent has failed or drains,
- * averaged over the runs. It is NAN if no run recorded such a second. */
-double analysis_loss_during_failures(analysis_results *results, const analysis_runs *runs);
+/* Returns the highest loss ratio over 10 s, of the windows after the warm-up in which some agent
+ * has failed or drains. It is the mean of the runs' peaks, or NAN if no run has such a window. */
+double analysis_peak_failure_loss(analysis_results *results, const analysis_runs *runs);

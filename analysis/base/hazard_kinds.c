@@ -31,7 +31,8 @@ static const analysis_hazard_kind kinds[] = {
      "If your anchors have no anycast address, set mobile-nodes.discovery = direct"},
     {"refresh-phase", "nodes refresh their bindings",
      "nodes refresh their bindings in phase, so outages depend on the time of the failure",
-     "Set mobile-nodes.start-window to the refresh interval, and let the failure come later"},
+     "Set mobile-nodes.start-window to the refresh interval, and let the warm-up and the failure "
+     "come after it"},
     {"misdirected-switches", "switch messages went to",
      "switch messages went to cells that their nodes had left, which can prolong outages",
      "To exclude that, set mobility.model = static"},

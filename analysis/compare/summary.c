@@ -382,7 +382,7 @@ static const char *main_cause_text(const table *t, const analysis_runs *runs)
     /* The packets of an outage are dropped in many places, some of which suggest another cause. */
     const double in_outages = analysis_outage_loss_share(t->results, runs);
     if (in_outages > 0.5)
-        return analysis_print("outages by failure or drain (%s of the losses)",
+        return analysis_print("failure or drain outages (%s of the losses)",
                               analysis_time_share_text(in_outages));
     g_autoptr(sqlite3_stmt) s = analysis_query(t->results, 0,
         "SELECT cause, total(packets) FROM measured_loss WHERE run_id IN (%s) GROUP BY cause"

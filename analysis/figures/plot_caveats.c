@@ -122,9 +122,9 @@ void analysis_plot_tell_metric(analysis_plot *p, const char *metric)
     if (strcmp(metric, "signalling_bytes_per_mn_hour") == 0 && analysis_any(p->results,
             "SELECT 1 FROM signalling s WHERE run_id IN (%s) AND message = 'icmp-error' AND NOT"
             " EXISTS (SELECT 1 FROM metric m WHERE m.run_id = s.run_id"
-            "  AND name = 'icmp_error_bytes_per_mn_hour')", p->ids))
-        analysis_plot_warn(p, "Runs of earlier releases count ICMPv6 errors for lost data as "
-                              "signalling");
+            "  AND name = 'unanswered_ns_bytes_per_mn_hour')", p->ids))
+        analysis_plot_warn(p, "Runs of earlier releases count ICMPv6 errors and Neighbor "
+                              "Solicitations for lost data as signalling");
 }
 
 void analysis_plot_tell_stalls(analysis_plot *p, const char *metric)

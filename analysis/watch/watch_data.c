@@ -221,6 +221,8 @@ void analysis_watch_run(analysis_results *r, int64_t run_id, GString *out)
     g_autofree char *aliased = analysis_aliased_agents(r, id, 1);
     g_string_append(out, ",\"aliased\":");
     analysis_json_string(out, aliased ? aliased : "");
+    g_string_append_printf(out, ",\"counts_per_capacity\":%d",
+                           analysis_counts_per_capacity(r, run_id));
     g_string_append_printf(out, ",\"warm_up\":%.0f,\"rates\":%d,\"agents\":[",
                            1000 * analysis_warm_up_s(r, run_id), analysis_has_rates(r, run_id));
     g_autoptr(GPtrArray) agents = analysis_agents_sampled(r, run_id);

@@ -65,8 +65,9 @@ function compared(run, i) {
         : [d.own_count[i], d.target_count[i], 'nodes', ''];
     /* A run records a queue or load above 100 % as 100 %. */
     const words = value => `${d.by_queue[i] && value >= 100 ? 'at least ' : ''}${value}${unit}`;
+    const unscaled = !d.by_queue[i] && run.counts_per_capacity ? ', before division by capacity' : '';
     return here === null || d.age[i] === null || (d.branch[i] === 'first-bu' && own <= here) ? ''
-        : ` (its ${what} ${words(own)}, there ${words(here)} as reported ${(d.age[i] / 1000).toFixed(1)} s earlier)`;
+        : ` (its ${what} ${words(own)}, there ${words(here)} as reported ${(d.age[i] / 1000).toFixed(1)} s earlier${unscaled})`;
 }
 
 /* What follows "ha0 told it to use ha1". An agent that drains or is full sends nodes away whatever its policy prefers.

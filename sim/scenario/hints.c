@@ -131,7 +131,8 @@ const char *sim_hint_section(const sim_request *request, const char *word, const
     hint = hint ? hint : variant_section_hint(request, word);
     if (hint)
         return hint;
-    if (!*name && g_regex_match_simple("^[a-z][\\w-]*\\d$", word, G_REGEX_RAW, 0))
+    if (!*name && g_regex_match_simple("^(gw|gateway|upf|lma|vpn|anchor)[_-]?\\d+$", word,
+                                       G_REGEX_CASELESS | G_REGEX_RAW, 0))
         return hint_text("; if that is the name of an agent, write [home-agent %s]. `mip6sim list "
                          "keys` has all sections", word);
     g_autoptr(GPtrArray) names = g_ptr_array_new();

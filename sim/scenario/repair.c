@@ -27,7 +27,8 @@ static char *without_foreign_syntax(const char *value)
         {"^Minutes\\s*\\((.*)\\)$", "\\1 min"},
         {"^Hours\\s*\\((.*)\\)$", "\\1 h"},
         {"^(\\d+)\\.0*$", "\\1"},
-        {"^(\\d+),(\\d\\d?)(?![\\d,])", "\\1.\\2"},              /* a decimal comma */
+        /* A decimal comma. Values such as `5,10` and `50,75` are more likely to be lists. */
+        {"^(?|(\\d+),(\\d)|(0),(\\d+))(?![\\d,])", "\\1.\\2"},
         {"^=\\s*", ""},
         {"^(-1|(?i)inf|infinite|infinity|none|no limit)$", "unlimited"},
     };
