@@ -14,7 +14,7 @@
 typedef struct standing {
     guint pool;
     double values[ANALYSIS_N_RANKED];
-    double offered_bps;
+    double offered_bps, effective_bps;
     bool drains;
 } standing;
 
@@ -220,11 +220,11 @@ static void add_balance(collector *c, double seconds)
     guint n = 0;
     double capacity = 0, load = 0, sum = 0;
     for (const standing *a = c->agents; a < c->agents + c->n; a++) {
-        double bps = ((const analysis_pool *)d->pools->pdata[a->pool])->capacity_bps;
         double own = a->values[ANALYSIS_RANKED_LOAD];
         if (isnan(own))
             continue;
-        entry e = {.value = d->limited ? own : a->offered_bps, .weight = d->limited ? bps : 1};
+        entry e = {.value = d->limited ? own : a->offered_bps,
+                   .weight = d->limited ? a->effective_bps : 1};
         capacity += e.weight;
         load += e.weight * e.value;
         sum += e.value;
@@ -269,6 +269,7 @@ static void measure_agent(standing *s, const analysis_agent_samples *a, guint fi
 {
     double *load = &s->values[ANALYSIS_RANKED_LOAD], *nodes = &s->values[ANALYSIS_RANKED_NODES];
     *load = *nodes = NAN;
+    s->effective_bps = a->effective_bps;
     if (last >= a->samples->len)
         return;
     double from_s = sample_at(a, first)->t_s, to_s = sample_at(a, last)->t_s;
@@ -420,6 +421,9 @@ static void read_whole_run(collector *c, analysis_results *r, int64_t run_id,
         s->offered_bps = agent_value(r, &run, a->name, "load_bps");
         s->values[ANALYSIS_RANKED_LOAD] = a->server.capacity_bps > 0
             ? agent_value(r, &run, a->name, "offered_load") : s->offered_bps;
+        /* Without samples, only the agent's own traffic tells what bit rate saturates it. */
+        s->effective_bps = s->values[ANALYSIS_RANKED_LOAD] > 0
+            ? s->offered_bps / s->values[ANALYSIS_RANKED_LOAD] : a->effective_bps;
         s->values[ANALYSIS_RANKED_NODES] = agent_value(r, &run, a->name, "mn_mean");
         s->values[ANALYSIS_RANKED_QUEUE] = agent_value(r, &run, a->name, "peak_queue_packets");
         s->values[ANALYSIS_RANKED_LOST] = agent_value(r, &run, a->name, "dropped_packets");
