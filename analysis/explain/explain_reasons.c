@@ -320,8 +320,10 @@ static analysis_reason infer_reason(const analysis_evidence *e, const analysis_n
     const bool in_outage = !is_drain_gap(&gap) &&
                            analysis_is_in_failure_outage(e->outages, story->id, row->second);
     const bool starts = is_starting(story, row);
+    /* The router holds the packets for a rejected node, and may drop them after it has left. */
     if (!in_outage && story->left_s > 0 && row->second + 1 > story->left_s)
-        return ANALYSIS_REASON_LEFT;
+        return analysis_follows_rejection(story, ANALYSIS_ANY_STATUS, row->second)
+            ? ANALYSIS_REASON_REFUSED : ANALYSIS_REASON_LEFT;
     if (!in_outage && is_typical_of_handover(row) &&
         (starts || analysis_is_near_handover(e, row->second)))
         return starts ? ANALYSIS_REASON_START : ANALYSIS_REASON_HANDOVER;

@@ -92,6 +92,9 @@ static void add_agent_losses(analysis_results *r, int64_t run_id, const analysis
         g_string_append_printf(out, ", %s at its full queue",
                                overflowed < lost ? analysis_format_count(overflowed) : "all");
     g_string_append(out, ". ");
+    if (analysis_any(r, "SELECT 1 FROM failure WHERE run_id = %" G_GINT64_FORMAT, run_id))
+        g_string_append(out, "This excludes what the nodes of a failed agent lost elsewhere, as at "
+                             "the router. ");
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
     const analysis_sample dropped = analysis_agent_metric(r, &(analysis_runs){.ids = id},
                                                           story->self->name, "dropped_packets");
