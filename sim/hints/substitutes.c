@@ -103,8 +103,8 @@ static const struct {
 /* What each command produces, for options that ask for another format or destination. */
 static const struct { const char *commands, *output; } outputs[] = {
     {"run", "it prints text or --json, and appends the runs to the SQLite file --out DB. From "
-            "that, `mip6sim export` writes CSV, `mip6sim report DB` HTML, and `mip6sim plot DB` "
-            "figures"},
+            "that, `mip6sim export` writes CSV, `mip6sim report DB` HTML, `mip6sim plot DB` "
+            "figures, and `mip6sim compare DB --latex` a LaTeX table"},
     {"sweep", "it appends the runs to the SQLite file --out DB. From that, `mip6sim export DB "
               "--csv DIR` writes CSV, and `mip6sim compare DB` prints text, --json or --latex"},
     {"compare", "it prints text, --json or --latex, which `> FILE` saves. `mip6sim export DB --csv "

@@ -79,6 +79,7 @@ const sim_synonym sim_synonyms[] = {
     {"bandwidth datarate bitrate bw linkrate", "capacity rate"},
     {"rate", "rate capacity"},
     {"speed", "speed capacity"},
+    {"pps capacitypps maxpps", "capacity-packets"},
     {"mobility mobilitymodel", "mobility.model"},
     {"traffic", "traffic.model"},
     {"buffer buffers buffersize queue queuesize queuelength qlen maxsize maxpackets packetcapacity "
@@ -117,6 +118,7 @@ const sim_synonym sim_synonyms[] = {
     {"bulk bulksend bulksendapplication tcpsessionapp ftp http web", "downloads"},
     {"voip voice", "calls"},
     {"exponential", "poisson"},
+    {"drain graceful shutdown maintenance", "leave drain-time"},
     {"constantposition constantpositionmobilitymodel stationary stationarymobility fixed",
      "static"},
     {"rwp randomwalk randomwalk2dmobilitymodel", "random-waypoint"},
