@@ -250,7 +250,7 @@ static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
     g_autofree double *overloaded = g_new(double, v->n), *incomplete = g_new(double, v->n);
     g_autofree double *unserved = g_new(double, v->n);
     g_autofree double *failure_loss = g_new(double, v->n);
-    bool any_failure_loss = false;
+    bool mean_hides_peak = false;
     bool limits = false, measured = false, any_overloaded = false, any_unserved = false;
     for (guint i = 0; i < v->n; i++) {
         const analysis_distribution *d = v->distributions->pdata[i];
@@ -258,7 +258,8 @@ static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
         incomplete[i] = d->incomplete;
         unserved[i] = d->unserved;
         failure_loss[i] = d->failure_loss;
-        any_failure_loss = any_failure_loss || d->failure_loss >= ANALYSIS_LEAST_UNSERVED;
+        mean_hides_peak = mean_hides_peak || (d->failure_loss >= ANALYSIS_LEAST_UNSERVED &&
+            d->failure_loss > 2 * analysis_metric(v->results, v->columns[i], "loss_ratio").mean);
         measured = measured || !isnan(d->overloaded);
         any_overloaded = any_overloaded || d->overloaded > 0;
         any_unserved = any_unserved || d->unserved >= ANALYSIS_LEAST_UNSERVED;
@@ -271,7 +272,7 @@ static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
         add_time_row(rows, "time any is out of service", false, incomplete, v->n);
     if (any_unserved)
         add_time_row(rows, "lost, not counted as load", false, unserved, v->n);
-    if (any_failure_loss)
+    if (mean_hides_peak)
         add_time_row(rows, "peak 10 s loss in failures", false, failure_loss, v->n);
 }
 

@@ -428,13 +428,19 @@ static void put_main_causes(table *t)
 
 /* ---- the whole ---------------------------------------------------------------------------- */
 
+/* A name that is wider than its column takes blanks from its neighbours, so that the other names
+ * stay above their values. */
 static void put_summary_columns(table *t, const char *label)
 {
-    put_summary_label(t, label);
+    int used = (int)g_utf8_strlen(label, -1);
+    g_string_append(t->out, label);
     for (guint i = 0; i < t->n; i++) {
-        const char *policy = t->columns[i]->policy;
-        put_right(t->out, *policy ? policy : "-", t->width, summary_paint(t, "\033[1;36m"),
+        const char *policy = *t->columns[i]->policy ? t->columns[i]->policy : "-";
+        const int room = LABEL + ((int)i + 1) * t->width - used;
+        const int width = MAX(room, (int)g_utf8_strlen(policy, -1) + 1);
+        put_right(t->out, policy, width, summary_paint(t, "\033[1;36m"),
                   summary_paint(t, "\033[0m"));
+        used += width;
     }
     g_string_append_c(t->out, '\n');
 }
