@@ -19,6 +19,7 @@ typedef struct omission {
     const char *predicate;
     const char *share;          /* the metric that tables give for the omitted share; or NULL */
     analysis_case_kind cases;   /* the rows that tell what censored the cases */
+    const char *superseded_by;  /* the entry does not apply to runs with this metric; or NULL */
 } omission;
 
 #define UNFINISHED_DOWNLOADS "downloads_unfinished", .others = "downloads", .matters = 0.01, \
@@ -26,8 +27,11 @@ typedef struct omission {
 
 static const omission omissions[] = {
     {"^download_time_", UNFINISHED_DOWNLOADS, .censored = true, .cases = ANALYSIS_DOWNLOADS},
-    /* The row of an unfinished download does not tell whether its object was small. */
-    {"^small_download_time_", UNFINISHED_DOWNLOADS, .censored = true},
+    {"^small_download_time_", "small_downloads_unfinished", .others = "small_downloads",
+     .matters = 0.01, .censored = true, .predicate = "leaves more small downloads unfinished"},
+    /* Older runs do not tell whether an unfinished download was small. */
+    {"^small_download_time_", UNFINISHED_DOWNLOADS, .censored = true,
+     .superseded_by = "small_downloads_unfinished"},
     /* A stalled download sends almost nothing, so it adds no loss, delay or load. */
     {"^(loss_ratio|lost_packets|delay_|peak_load$|overloaded_|(survivors_)?"
      "(jain|peak_to_mean)_load)", UNFINISHED_DOWNLOADS},
@@ -69,6 +73,8 @@ static double count_for(const analysis_metric_row *row, const analysis_means *me
 static double omitted_share(const omission *o, const analysis_metric_row *row,
                             const analysis_means *means)
 {
+    if (o->superseded_by && !isnan(means->mean(means->of, o->superseded_by)))
+        return NAN;
     const double shown = o->share ? count_for(row, means, o->share) : NAN;
     if (!isnan(shown))
         return shown;

@@ -71,4 +71,5 @@ const analysis_requirement *capacity_limit_on(const GPtrArray *requirements, con
     "storm_queue_packets"
 #define CAPACITY_DOWNLOAD_METRICS \
     "download_time_mean download_time_p50 download_time_p99 small_download_time_mean " \
-    "small_download_time_p99 slowest_nodes_rate goodput downloads downloads_unfinished"
+    "small_download_time_p99 slowest_nodes_rate goodput downloads downloads_unfinished " \
+    "small_downloads small_downloads_unfinished"
