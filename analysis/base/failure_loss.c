@@ -21,7 +21,7 @@ double analysis_peak_failure_loss(analysis_results *r, const analysis_runs *runs
 {
     if (!analysis_has_table(r, "failure_second"))
         return NAN;
-    return analysis_number(r,
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
         "WITH periods AS (SELECT DISTINCT run_id, max(began_ns, 1e9 * quantity(value)) AS from_ns,"
         "  coalesce(ended_ns, 9e18) AS to_ns FROM run_param CROSS JOIN failure USING (run_id)"
         "  WHERE run_id IN (%s) AND key = 'scenario.warm-up'),"
@@ -33,4 +33,6 @@ double analysis_peak_failure_loss(analysis_results *r, const analysis_runs *runs
         "  HAVING count(*) = 10)"
         " SELECT avg(peak) FROM (SELECT max(ratio) AS peak FROM windows GROUP BY run_id)",
         runs->ids);
+    return analysis_row(r, s) && sqlite3_column_type(s, 0) != SQLITE_NULL
+        ? sqlite3_column_double(s, 0) : NAN;
 }

@@ -7,6 +7,7 @@
 
 #include "analysis/base/clock.h"
 #include "analysis/base/format.h"
+#include "analysis/base/probes.h"
 #include "analysis/base/samples.h"
 #include "analysis/base/scale_label.h"
 #include "analysis/figures/failure_marks.h"
@@ -352,6 +353,9 @@ static void put_nodes_lane(analysis_plot *p, const analysis_unserved *u, guint g
     const unserved_run *run = &u->runs[g];
     const char *id = analysis_print("%" G_GINT64_FORMAT, analysis_plot_run(p, g));
     const char *reason = unserved_words(p, run);
+    if (analysis_unmeasured_outages_note(p->results, id))
+        analysis_plot_warn(p, "Under %s, the lane may omit nodes whose outages were not measured",
+                           analysis_plot_series(p, g)->policy);
     const char *heading = analysis_print("%snodes %s: up to %s",
                                          analysis_scale_of(p->results, id) > 1 ? "sampled " : "",
                                          reason, analysis_format_count(run->nodes.most));

@@ -60,6 +60,19 @@ static const char *watched_label(const analysis_subject *t, int64_t run_id, cons
                           loss ? ", " : "", loss ? loss : "");
 }
 
+/* The still picture has only the losses of these runs, so its caption adds the means over their
+ * replications. The result is HTML; g_free. */
+static char *still_losses(const analysis_subject *t, const analysis_watch_options *options)
+{
+    GString *lines = g_string_new(NULL);
+    for (guint i = 0; i < t->run_ids->len; i++) {
+        g_autofree char *label = analysis_html(
+            watched_label(t, g_array_index(t->run_ids, int64_t, i), options->losses[i]));
+        g_string_append_printf(lines, "<br>%s", label);
+    }
+    return g_string_free(lines, FALSE);
+}
+
 static char *data_of(const analysis_subject *subject, const analysis_watch_options *options)
 {
     analysis_results *r = subject->results;
@@ -143,9 +156,11 @@ char *analysis_watch(analysis_results *r, const GArray *run_ids,
         return NULL;
     g_autofree char *data = data_of(subject, options), *title = analysis_html(options->title);
     g_autofree char *note = note_of(subject, options->note);
+    g_autofree char *losses = still_losses(subject, options);
     if (!analysis_undamaged(r, error))
         return NULL;
     const char *const parts[][2] = {{"title", title}, {"note", note}, {"still", still},
-                                    {"data", data}, {"style", watch_css}, {"script", watch_js}};
+                                    {"losses", losses}, {"data", data}, {"style", watch_css},
+                                    {"script", watch_js}};
     return fill_page(parts, G_N_ELEMENTS(parts));
 }
