@@ -421,7 +421,7 @@ static void read_whole_run(collector *c, analysis_results *r, int64_t run_id,
         s->offered_bps = agent_value(r, &run, a->name, "load_bps");
         s->values[ANALYSIS_RANKED_LOAD] = a->server.capacity_bps > 0
             ? agent_value(r, &run, a->name, "offered_load") : s->offered_bps;
-        /* Without samples, only the agent's own traffic tells what bit rate saturates it. */
+        /* For runs without a time series: the effective capacity is bit rate over utilisation. */
         s->effective_bps = s->values[ANALYSIS_RANKED_LOAD] > 0
             ? s->offered_bps / s->values[ANALYSIS_RANKED_LOAD] : a->effective_bps;
         s->values[ANALYSIS_RANKED_NODES] = agent_value(r, &run, a->name, "mn_mean");

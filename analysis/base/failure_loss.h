@@ -6,7 +6,8 @@
 #include "analysis/base/results.h"
 
 /* Returns the share of the lost packets whose node was in an outage. It is NAN if outages were not
- * measured on all nodes, as with a sample or with probe traffic on some nodes only. */
+ * measured on all nodes, because the run simulated a sample of the sessions or only some nodes
+ * had probe traffic. */
 double analysis_outage_loss_share(analysis_results *results, const analysis_runs *runs);
 
 /* Returns the highest loss ratio over 10 s, of the windows after the warm-up in which some agent

@@ -327,7 +327,7 @@ static char *uncounted_metrics(const verdict *v)
     return join_parts(names, " and ");
 }
 
-/* Has --by-class left out a metric that is otherwise tested? */
+/* Returns true if --by-class skips a metric because that metric has no per-class values. */
 static bool omits_classless(const verdict *v)
 {
     ANALYSIS_EACH(const analysis_compared, m, v->c->metrics)

@@ -428,8 +428,8 @@ static void put_main_causes(table *t)
 
 /* ---- the whole ---------------------------------------------------------------------------- */
 
-/* A name that is wider than its column takes blanks from its neighbours, so that the other names
- * stay above their values. */
+/* Prints the header row. A policy name that is wider than its column uses the padding of adjacent
+ * columns, so that the other names stay aligned with their values. */
 static void put_summary_columns(table *t, const char *label)
 {
     int used = (int)g_utf8_strlen(label, -1);

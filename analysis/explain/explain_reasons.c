@@ -320,7 +320,8 @@ static analysis_reason infer_reason(const analysis_evidence *e, const analysis_n
     const bool in_outage = !is_drain_gap(&gap) &&
                            analysis_is_in_failure_outage(e->outages, story->id, row->second);
     const bool starts = is_starting(story, row);
-    /* The router holds the packets for a rejected node, and may drop them after it has left. */
+    /* The router queues a rejected node's packets until address resolution fails, which may be
+     * after the node's session has ended. */
     if (!in_outage && story->left_s > 0 && row->second + 1 > story->left_s)
         return analysis_follows_rejection(story, ANALYSIS_ANY_STATUS, row->second)
             ? ANALYSIS_REASON_REFUSED : ANALYSIS_REASON_LEFT;
