@@ -37,7 +37,7 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
     " (" ANALYSIS_IN_FLIGHT_SHARE("near.run_id") "))"
 
 /* SQL: the replications of run ?1 that most policies have, the closest first. Arguments: the peers,
- * twice.
+ * twice, and whether the runs of other points count too.
  *
  * A `variant` is a policy with its settings. The distance of a replication is the sum, over the
  * variants, of the absolute difference between its loss ratio, including any backlog, and the
@@ -50,9 +50,9 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
     "  config_sha256, seed, code_version) WHERE run_id IN (%s) GROUP BY replication)," \
     " near AS (SELECT max(run_id) AS run_id, run.policy, replication," \
     "  run.policy || ' ' || run.config_sha256 AS variant FROM run JOIN me USING (seed)" \
-    "  WHERE run_id IN (%s) AND " WORLD " = me.world" \
+    "  WHERE run_id IN (%s) AND (%d OR " WORLD " = me.world)" \
     "  AND replication IN (SELECT replication FROM own) GROUP BY variant, replication)," \
-    " shared AS (SELECT replication, count(DISTINCT policy) AS n FROM near GROUP BY 1)," \
+    " shared AS (SELECT replication, count(DISTINCT variant) AS n FROM near GROUP BY 1)," \
     " common AS (SELECT replication FROM shared WHERE n = (SELECT max(n) FROM shared))," \
     " undelivered AS (SELECT replication, variant, value + " BACKLOG " AS share" \
     "  FROM near JOIN common USING (replication) CROSS JOIN metric m ON m.run_id = near.run_id" \
@@ -64,9 +64,11 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
     " FROM own JOIN common USING (replication) LEFT JOIN distance USING (replication)" \
     " ORDER BY far NULLS LAST, replication"
 
-analysis_typical analysis_typical_of(analysis_results *r, const char *peers, int64_t run_id)
+analysis_typical analysis_typical_of(analysis_results *r, const char *peers, int64_t run_id,
+                                     analysis_typical_scope scope)
 {
-    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, REPLICATIONS, peers, peers);
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, REPLICATIONS, peers, peers,
+                                               scope == ANALYSIS_OF_ALL_POINTS);
     if (!analysis_row(r, s))    /* the file is damaged */
         return (analysis_typical){.run_id = run_id};
     return (analysis_typical){.run_id = sqlite3_column_int64(s, 0),

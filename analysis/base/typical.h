@@ -16,7 +16,13 @@ typedef struct analysis_typical {
 /* The runs that take part in the choice, as "1, 2, 5": run_ids, and the comparable runs of other
  * policies, so that selecting policies does not change the replication. g_free. */
 char *analysis_typical_peers(analysis_results *results, const GArray *run_ids);
+/* In a sweep, the points at which the replication should be typical: that of the run, or all. */
+typedef enum analysis_typical_scope {
+    ANALYSIS_OF_OWN_POINT, ANALYSIS_OF_ALL_POINTS
+} analysis_typical_scope;
+
 /* The typical one among the replications of run_id, which is one of `peers`. */
-analysis_typical analysis_typical_of(analysis_results *results, const char *peers, int64_t run_id);
+analysis_typical analysis_typical_of(analysis_results *results, const char *peers, int64_t run_id,
+                                     analysis_typical_scope scope);
 /* "the closest of 20 to the policies' mean loss", or "one of 20" if all are tied. */
 const char *analysis_typical_words(const analysis_typical *typical);

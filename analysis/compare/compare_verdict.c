@@ -380,7 +380,7 @@ static void put_changes(const verdict *v)
             has_small_difference(v) ? " and large enough to matter" : ""));
     else
         analysis_format_wrap(v->out, analysis_print(
-            "No metric%s is significantly better or worse%s.",
+            "No tested metric%s is significantly better or worse%s.",
             omits_classless(v) ? " of classes" : "",
             has_small_difference(v) ? " by enough to matter" : ""));
 }

@@ -346,8 +346,8 @@ static int64_t run_of_replication(analysis_plot *p, guint g, int64_t replication
         analysis_plot_group(p, g)->ids, replication);
 }
 
-/* All points of a sweep show the typical replication of the first point, if they have it. Otherwise
- * a difference between two replications would look like an effect of the swept key. */
+/* All points of a sweep show one replication, which is typical of them all, if they have it.
+ * Otherwise a difference between replications would look like an effect of the swept key. */
 static analysis_typical replication_to_draw(analysis_plot *p, guint g, const GArray *chosen)
 {
     const GArray *run_ids = analysis_plot_group(p, g)->run_ids;
@@ -360,7 +360,7 @@ static analysis_typical replication_to_draw(analysis_plot *p, guint g, const GAr
         if (same.run_id > 0)
             return same;
     }
-    return analysis_typical_of(p->results, p->subject->peers, first_id);
+    return analysis_typical_of(p->results, p->subject->peers, first_id, ANALYSIS_OF_ALL_POINTS);
 }
 
 static void choose_replications(analysis_plot *p)
