@@ -140,7 +140,7 @@ const sim_synonym sim_synonyms[] = {
     {"downtime", "outage"},
     {"handoverlatency handoverdelay handofflatency handoffdelay interruption",
      "outage_mean l2-delay"},
-    {"throughput", "sampled_throughput rate"},
+    {"throughput", "sampled_throughput rate loads"},
     {"cpu", "mean_load per-packet"},
     {"e2edelay endtoenddelay responsetime", "delay_mean"},
     {"availability uptime reliability", "loss_ratio failure_outage_mean"},

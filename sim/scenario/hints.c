@@ -434,8 +434,10 @@ static const char *special_value_hint(const sim_request *request, const sim_sect
                                   : sim_nearest_hint(value, names);
     }
     if (g_regex_match_simple(random, value, G_REGEX_RAW, 0))
-        return hint_text("; give a plain value: distributions are chosen by other keys (see "
-                         "`mip6sim list keys %s`)", section->group->name);
+        return strcmp(key->name, "packet-size") == 0
+            ? "; give one size. For a mix of sizes, write a [traffic NAME] section for each"
+            : hint_text("; give a plain value, since no key takes a distribution as its value. "
+                        "`mip6sim list keys %s` shows what can be random", section->group->name);
     const bool takes_list = key->kind == SIM_KEY_TIMES || key->kind == SIM_KEY_SCHEDULE;
     return !takes_list && g_regex_match_simple(several, value, G_REGEX_RAW, 0)
         ? several_values_hint(request, section->group, key) : "";

@@ -5,6 +5,7 @@
 #include <criterion/parameterized.h>
 #include <string.h>
 
+#include "models/config/groups.h"
 #include "sim/engine/nearest.h"
 #include "sim/scenario/value.h"
 
@@ -318,4 +319,28 @@ Test(scenario_value, nearest_is_near_or_none)
     cr_assert_null(sim_nearest("colour", names, 3));
     cr_assert_null(sim_nearest("x", names, 3));
     cr_assert_null(sim_nearest("", names, 3));
+}
+
+static void check_examples_of_keys(const sim_key *keys, size_t n)
+{
+    for (const sim_key *key = keys; key < keys + n; key++) {
+        g_autofree char *expected = sim_value_expected(key);
+        g_auto(GStrv) parts = g_strsplit(expected, "`", -1);
+        for (guint i = 1; i < g_strv_length(parts); i += 2) {
+            g_autofree char *problem = NULL;
+            g_autofree char *value = sim_value_normalise(key, parts[i], "/", &problem);
+            cr_expect_not_null(value, "%s: %s", key->name, problem);
+        }
+    }
+}
+
+Test(scenario_value, each_key_accepts_the_examples_of_its_error_message)
+{
+    size_t n;
+    const sim_group *const *groups = model_groups(&n);
+    for (size_t g = 0; g < n; g++) {
+        check_examples_of_keys(groups[g]->keys, groups[g]->n_keys);
+        for (size_t v = 0; v < groups[g]->n_variants; v++)
+            check_examples_of_keys(groups[g]->variants[v].keys, groups[g]->variants[v].n_keys);
+    }
 }
