@@ -163,11 +163,6 @@ static bool setup_varies(const setup *s, const char *key, bool group)
     return false;
 }
 
-static bool is_of_policy(const char *key)
-{
-    return g_str_has_prefix(key, "policy.") || g_str_has_prefix(key, "system.");
-}
-
 /* The first keys, up to `most`, that differ although no sweep varies them. of_world: ignore
  * [policy] and [system]. */
 static GPtrArray *differing_keys(const setup *a, const setup *b, bool of_world, guint most)
@@ -181,7 +176,7 @@ static GPtrArray *differing_keys(const setup *a, const setup *b, bool of_world, 
         bool same = order == 0 && a->values->pdata[i] == b->values->pdata[k];
         i += order <= 0;
         k += order >= 0;
-        if (same || (of_world && is_of_policy(key)))
+        if (same || (of_world && analysis_is_policy_key(key)))
             continue;
         /* A setup may lack a key because a sweep varies the `model` of its group. */
         bool varied = order == 0 ? setup_varies(a, key, false) && setup_varies(b, key, false)

@@ -30,7 +30,8 @@ static char *program_note(sqlite3_stmt *s)
         g_string_append_printf(note, " (%d invocations, pooled where one resumed or reused "
                                "another)", invocations);
     else if (invocations > 1)
-        g_string_append_printf(note, " (%d invocations)", invocations);
+        g_string_append_printf(note, " (%d invocations, between which the program may have "
+                               "changed)", invocations);
     return g_string_free(g_string_append(note, ". " ANALYSIS_STORED_RUNS_CAVEAT), FALSE);
 }
 

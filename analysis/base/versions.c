@@ -33,6 +33,11 @@ bool analysis_key_matches(const char *pattern, const char *key)
     return g_pattern_match_simple(pattern, key) || g_strcmp0(unnamed, key) == 0;
 }
 
+bool analysis_is_policy_key(const char *key)
+{
+    return g_str_has_prefix(key, "policy.") || g_str_has_prefix(key, "system.");
+}
+
 bool analysis_is_swept(const char *swept, const char *swept_value, const char *key,
                        const char *value)
 {

@@ -16,6 +16,8 @@
 /* Does a swept key, which may be a pattern, select this key? As in a scenario file, `traffic *`
  * includes the section without a name. */
 bool analysis_key_matches(const char *pattern, const char *key);
+/* Does the key describe what is compared ([policy] and [system]), rather than the network? */
+bool analysis_is_policy_key(const char *key);
 /* Does a sweep of `swept` also vary `key`? `nodes *.count` is a key of each class of nodes, and
  * [home-agent ha0] has its defaults from [home-agents]: both keys then have the same value. */
 bool analysis_is_swept(const char *swept, const char *swept_value, const char *key,
