@@ -162,11 +162,14 @@ static void loss_notes(const model_hazards *z, void (*line)(void *user, const ch
     if (z->outwaited >= FEWEST && 2 * z->outwaited > z->lost)
         line(user, "most lost packets were delayed by over 1 s, and missed a node that had moved "
                    "or left meanwhile. To avoid that, remove the overload that delays them");
-    if (z->overflowed >= FEWEST && 10 * z->overflowed > z->lost &&
+    /* A later failure can lose far more packets, which makes the overflow no less serious. */
+    const bool overflow_matters = 10 * z->overflowed > z->lost ||
+                                  100 * z->overflowed > z->delivered;
+    if (z->overflowed >= FEWEST && overflow_matters &&
         s->system->kind == MODEL_SYSTEM_ACTIVE_STANDBY && s->system->groups < s->n_agents)
-        line(user, "the queue of a master dropped over a tenth of the lost packets while no agent "
-                   "had failed yet, and standbys forward nothing. To share the load, use more "
-                   "groups, as in the policy active-standby:2");
+        line(user, "the queue of a master dropped many packets while no agent had failed yet, and "
+                   "standbys forward nothing. To share the load, use more groups, as in the "
+                   "policy active-standby:2");
 }
 
 static bool has_false_takeover(const model_world *w)

@@ -20,12 +20,12 @@ static const analysis_hazard_kind kinds[] = {
     {"clipped-capacity", .beginning = "the policy takes capacities"},
     {"rounded-gaps", .beginning = "packet gaps are rounded"},
     {"dropped-switches", "reassignments were ordered, but lost or delayed",
-     "full queues dropped switch messages, which hinders reassignments", TRY_PRIORITY},
+     "full queues dropped many switch messages, which hinders reassignments", TRY_PRIORITY},
     {"failed-reassignments", .beginning = "reassignments were ordered"},
     {"false-failover", "an agent declared a working peer",
      "an agent declared a working peer down", TRY_PRIORITY},
     {"dropped-registrations", "full queues dropped registration",
-     "full queues dropped registration messages, which can prolong outages", TRY_PRIORITY},
+     "full queues dropped many registration messages, which can prolong outages", TRY_PRIORITY},
     {"stalled-discovery", "home agent discovery stalled",
      "home agent discovery stalled at a failed agent",
      "If your anchors have no anycast address, set mobile-nodes.discovery = direct"},
@@ -34,7 +34,7 @@ static const analysis_hazard_kind kinds[] = {
      "Set mobile-nodes.start-window to the refresh interval, and let the warm-up and the failure "
      "come after it"},
     {"misdirected-switches", "switch messages went to",
-     "switch messages went to cells that their nodes had left, which can prolong outages",
+     "several switch messages went to cells that their nodes had left, which can prolong outages",
      "To exclude that, set mobility.model = static"},
     {"rejection", "agents refused sessions at max-bindings, which also",
      "agents refused sessions at max-bindings, which also counts the stale bindings of ended "
@@ -54,7 +54,7 @@ static const analysis_hazard_kind kinds[] = {
     {"hang", .beginning = "a hung agent "},
     {"late-packets", .beginning = "most lost packets"},
     {"full-master", "the queue of a master",
-     "the queue of a master overflowed before any failure, since standbys forward nothing",
+     "the queue of a master dropped many packets before any failure, since standbys forward nothing",
      "To share the load, use more groups, as in the policy active-standby:2"},
 };
 

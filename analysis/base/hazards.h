@@ -29,8 +29,8 @@
 enum { ANALYSIS_MOST_NAMED_POINTS = 3 };    /* of a sweep, in a note on some of its runs */
 
 /* The hazards of these runs ("1, 2"). Each begins with the runs that have it: "under fair, " if all
- * runs of that policy do, or else "in 3 of 20 runs under fair, ". If these are only a few points
- * of a sweep, it names them too. */
+ * runs of that policy do, or else with a count for each policy, as in "in 3 of 20 runs under fair, ".
+ * If these are only a few points of a sweep, it names them too. */
 GPtrArray *analysis_recorded_hazards(analysis_results *results, const char *ids);
 /* Returns those notes, followed by analysis_bottleneck_notes. */
 GPtrArray *analysis_hazard_notes(analysis_results *results, const char *ids);

@@ -52,8 +52,8 @@ static const char *sampling_note(analysis_results *r, const char *ids)
         return NULL;
     return analysis_print("Fluid mode does not resolve outages shorter than a few steps of %s: it "
                           "may miss most of them and of the nodes hit, and show the others several "
-                          "times too long. To measure them, add a [traffic NAME] section with "
-                          "probe = on and step = 0 s", analysis_format_seconds(step_s));
+                          "times too long. To measure them, " ANALYSIS_ADD_FLUID_PROBE,
+                          analysis_format_seconds(step_s));
 }
 
 /* Do these runs have outages that were measured on sources with pauses, rather than on probes? */
@@ -175,8 +175,8 @@ static bool has_untimed_outages(analysis_results *r, const char *ids)
 static const char *silent_nodes_note(const char *behaviour)
 {
     return analysis_print("Outages are detected only through packet loss, so those of nodes that "
-                          "%s may be far longer than shown, or missed. To measure them, add a "
-                          "[traffic NAME] section with model = cbr and probe = on", behaviour);
+                          "%s may be far longer than shown, or missed. To measure them, "
+                          ANALYSIS_ADD_PROBE, behaviour);
 }
 
 static const char *sparse_traffic_note(analysis_results *r, const char *ids)
@@ -198,8 +198,7 @@ static const char *sparse_traffic_note(analysis_results *r, const char *ids)
     if (gap_s > 0)
         return analysis_print("Outages are detected only through packet loss, so they may be "
                               "longer or shorter than shown, by about %s. For a finer "
-                              "resolution, add a [traffic NAME] section with model = cbr and "
-                              "probe = on", analysis_format_seconds(gap_s));
+                              "resolution, " ANALYSIS_ADD_PROBE, analysis_format_seconds(gap_s));
     if (has_biased_outages(r, ids) || has_untimed_outages(r, ids))
         return silent_nodes_note("send rarely");
     return analysis_nodes_were_idle(r, ids) ? silent_nodes_note("were idle at the failure") : NULL;

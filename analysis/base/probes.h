@@ -13,6 +13,13 @@ const char *analysis_probe_note(analysis_results *results, const char *ids);
 /* What a note on a terminal adds to that sentence. */
 #define ANALYSIS_PROBE_ADVICE ". To count all nodes, give that traffic to each of them"
 
+/* The advice to add probe traffic. It names a rate, since the default load of a traffic section is
+ * half the capacity of the agents. */
+#define ANALYSIS_ADD_PROBE \
+    "add a [traffic NAME] section with probe = on, model = cbr, packet-size = 100 B and a low " \
+    "node-rate, such as 8 kbit/s"
+#define ANALYSIS_ADD_FLUID_PROBE ANALYSIS_ADD_PROBE ", and with step = 0 s"
+
 /* If some interruptions could not be attributed, or a failed agent served only nodes without probe
  * traffic, returns a note that says so and gives the remedy, without a final full stop. Otherwise
  * NULL. */

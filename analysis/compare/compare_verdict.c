@@ -297,13 +297,12 @@ static void put_sentence(const verdict *v, const char *who, const GString *what)
         analysis_format_wrap(v->out, line);
 }
 
-/* Would more replications probably show a difference that matters? */
+/* Is a difference undecided that would matter if it were real? */
 static bool lacks_power(const verdict *v)
 {
     ANALYSIS_EACH(const analysis_compared, m, v->c->metrics)
         if (!is_cost(v, m) && analysis_undecided(v->c, m, v->policy) &&
-            !analysis_trifling(m, v->policy) && (m->pairs[v->policy].n < ANALYSIS_PILOT_PAIRS ||
-                                                 analysis_pairs_to_decide(v->c, m, v->policy) > 0))
+            !analysis_trifling(m, v->policy))
             return true;
     return false;
 }

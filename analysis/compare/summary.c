@@ -181,7 +181,7 @@ static const char *marked_cell_text(const table *t, const analysis_runs *runs,
     if (accuracy.unresolved_below_s > 0 && t->style->brief)
         return analysis_unresolved_text(accuracy.unresolved_below_s);
     const char *outages = outage_count_text(t, runs, as);
-    return analysis_print("%s%s%s%s", analysis_accuracy_mark(&accuracy, t->style),
+    return analysis_print("%s%s%s%s", analysis_number_mark(&accuracy, t->style),
                           v->n > 0 && (*some || *outages) ? analysis_value_text(as->unit, v->mean)
                                                           : cell_text(t, as, v), some, outages);
 }

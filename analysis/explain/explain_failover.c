@@ -4,6 +4,7 @@
 #include "analysis/explain/explain_private.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/base/agent_limit.h"
 #include "analysis/base/format.h"
@@ -96,6 +97,16 @@ bool analysis_is_in_failure_outage(GHashTable *outages, int64_t mn_id, double se
     return false;
 }
 
+/* "ha1 (22) and ha2 (22)", or "ha1 (22) and 7 other agents". */
+static const char *full_agents_text(const GPtrArray *full)
+{
+    const char *first = full->pdata[0];
+    if (full->len == 1)
+        return first;
+    return full->len == 2 ? analysis_print("%s and %s", first, (const char *)full->pdata[1])
+                          : analysis_print("%s and %u other agents", first, full->len - 1);
+}
+
 const char *analysis_takeover_limit_words(analysis_results *r, int64_t run_id, const char *failed,
                                           double from_s, double to_s)
 {
@@ -107,14 +118,20 @@ const char *analysis_takeover_limit_words(analysis_results *r, int64_t run_id, c
         " WHERE run.run_id = ?1 AND policy GLOB '*haha*' AND f.kind <> 'leave'"
         " AND gone.name = ifnull(?3, gone.name) AND q.t_ns / 1e9 BETWEEN %.9f AND %.9f"
         " GROUP BY f.failure, a.node_id ORDER BY f.failure, a.node_id", from_s, fmin(to_s, 9e9));
-    while (analysis_row(r, s)) {
+    g_autoptr(GPtrArray) full = g_ptr_array_new();
+    const char *gone = NULL;
+    while (analysis_row(r, s) && (!gone || strcmp(gone, analysis_column(s, 3)) == 0)) {
         const double most = analysis_agent_limit(r, run_id, sqlite3_column_int64(s, 0),
                                                  "max-bindings", "max-bindings");
-        if (most > 0 && sqlite3_column_double(s, 2) >= most)
-            return analysis_print("%s reached its `max-bindings` of %s while %s was out of "
-                                  "service. At that limit an agent takes over no more bindings.",
-                                  analysis_column(s, 1), analysis_format_count(most),
-                                  analysis_column(s, 3));
+        const char *agent = analysis_print("%s (%s)", analysis_column(s, 1),
+                                           analysis_format_count(most));
+        if (most > 0 && sqlite3_column_double(s, 2) >= most &&
+            !g_ptr_array_find_with_equal_func(full, agent, g_str_equal, NULL)) {
+            gone = analysis_column(s, 3);
+            g_ptr_array_add(full, (gpointer)agent);
+        }
     }
-    return NULL;
+    return gone ? analysis_print("%s reached `max-bindings` while %s was out of service. At that "
+                                 "limit an agent takes over no more bindings.",
+                                 full_agents_text(full), gone) : NULL;
 }

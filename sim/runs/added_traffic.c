@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "models/config/config.h"
 #include "sim/engine/nearest.h"
 #include "sim/scenario/lines.h"
 
@@ -80,6 +81,18 @@ static const char *first_given_key(const sim_section *section)
     return "KEY";
 }
 
+/* A probe should add little load, but has the same default as any other traffic. */
+static void warn_of_heavy_probe(sim_config *config, const sim_section *traffic)
+{
+    const model_traffic_settings *settings = traffic->base;
+    if (!settings->probe || given_rate_key(traffic) || !sim_config_instance(config, "traffic", 1))
+        return;
+    g_autofree char *note = g_strdup_printf(
+        SIM_WARNING "%s:%d the probe has no rate, so its default load comes on top of the other "
+        "traffic. Give it a low `node-rate`, such as 8 kbit/s", traffic->file, traffic->line);
+    sim_scenario_note(config, note);
+}
+
 bool sim_added_traffic_check(sim_config *config, GPtrArray *errors)
 {
     const guint errors_before = errors->len;
@@ -87,8 +100,10 @@ bool sim_added_traffic_check(sim_config *config, GPtrArray *errors)
     for (size_t i = 0; (traffic = sim_config_instance(config, "traffic", i)); i++) {
         const char *rate_key = given_rate_key(traffic);
         const bool by_override = is_added_by_override(config, traffic);
-        if (!by_override && (rate_key || !is_added_by_file(config, traffic)))
+        if (!by_override && (rate_key || !is_added_by_file(config, traffic))) {
+            warn_of_heavy_probe(config, traffic);
             continue;
+        }
         g_autofree char *adds = addition_text(config, traffic);
         g_autofree char *note = NULL;
         if (rate_key)
