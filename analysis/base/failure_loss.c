@@ -26,7 +26,7 @@ double analysis_peak_failure_loss(analysis_results *r, const analysis_runs *runs
         "  coalesce(ended_ns, 9e18) AS to_ns FROM run_param CROSS JOIN failure USING (run_id)"
         "  WHERE run_id IN (%s) AND key = 'scenario.warm-up'),"
         " windows AS (SELECT run_id,"
-        "  total(lost_packets) / total(lost_packets + delivered_packets) AS ratio"
+        "  total(lost_packets) / total(" ANALYSIS_SENT_IN_SECOND ") AS ratio"
         "  FROM periods CROSS JOIN failure_second USING (run_id)"
         "  WHERE to_ns > from_ns AND t_ns > from_ns AND t_ns < to_ns + 10e9"
         "  GROUP BY run_id, from_ns, to_ns, CAST((t_ns - from_ns - 1) / 10e9 AS INTEGER)"

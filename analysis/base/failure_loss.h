@@ -5,6 +5,9 @@
 
 #include "analysis/base/results.h"
 
+/* SQL: the packets that were sent in a row of failure_second. */
+#define ANALYSIS_SENT_IN_SECOND "delivered_packets + lost_packets + in_flight_packets"
+
 /* Returns the share of the lost packets whose node was in an outage. It is NAN if outages were not
  * measured on all nodes, because the run simulated a sample of the sessions or only some nodes
  * had probe traffic. */

@@ -26,11 +26,12 @@
     "  FROM note WHERE run_id IN (%s) WINDOW same AS (PARTITION BY"                             \
     "  iif(" ANALYSIS_IS_HAZARD ", substr(text, 1, instr(text || '. ', '. ') - 1), text))))"
 
-enum { ANALYSIS_MOST_NAMED_POINTS = 3 };    /* of a sweep, in a note on some of its runs */
-
 /* The hazards of these runs ("1, 2"). Each begins with the runs that have it: "under fair, " if all
  * runs of that policy do, or else with a count for each policy, as in "in 3 of 20 runs under fair, ".
  * If these are only a few points of a sweep, it names them too. */
 GPtrArray *analysis_recorded_hazards(analysis_results *results, const char *ids);
 /* Returns those notes, followed by analysis_bottleneck_notes. */
 GPtrArray *analysis_hazard_notes(analysis_results *results, const char *ids);
+/* Returns the words with which those notes name `some_ids` among `ids`, without the comma; or NULL
+ * if these are all runs. g_free. */
+char *analysis_scope_of_runs(analysis_results *results, const char *ids, const char *some_ids);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/clock.h"
+#include "analysis/base/failure_loss.h"
 #include "analysis/base/format.h"
 #include "analysis/base/probes.h"
 #include "analysis/base/samples.h"
@@ -30,7 +31,7 @@ typedef struct unserved_run {
     /* If the run of another panel does not know the nodes of a failed agent, this is the part of
      * `nodes` that such a run would count too. Otherwise it equals `nodes`. */
     unserved_lane comparable;
-    double mean_packets;        /* delivered or lost in a recorded second */
+    double mean_packets;        /* sent in a recorded second */
     bool failed, rejected;      /* which reasons occur in `nodes` */
     bool has_downloads, knows_victims;
     double loss_from_s;         /* the loss is recorded from here on; NAN: not at all */
@@ -220,7 +221,7 @@ static void read_loss_lane(analysis_results *r, int64_t run_id, const analysis_u
         return;
     const double steps_per_s = STEPS / (u->to_s - u->from_s);
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
-        "SELECT t_ns / 1e9, lost_packets, avg(lost_packets + delivered_packets) OVER ()"
+        "SELECT t_ns / 1e9, lost_packets, avg(" ANALYSIS_SENT_IN_SECOND ") OVER ()"
         " FROM failure_second WHERE run_id = ?1 ORDER BY t_ns");
     while (analysis_row(r, s)) {
         const double end_s = sqlite3_column_double(s, 0), lost = sqlite3_column_double(s, 1);
@@ -342,10 +343,21 @@ static const char *unserved_words(analysis_plot *p, const unserved_run *run)
     if (!run->failed)
         return "rejected and without an agent";
     if (!run->knows_victims || strcmp(analysis_plot_failure_word(p), "drain") == 0)
-        return run->rejected ? "in a measured outage (idle ones have none) or rejected"
-                             : "in a measured outage (idle ones have none)";
-    return run->rejected ? "at a failed agent, in an outage or rejected"
-                         : "at a failed agent or in an outage";
+        return analysis_print("in a measured %s outage (idle ones have none)%s",
+                              analysis_plot_failure_word(p), run->rejected ? " or rejected" : "");
+    return run->rejected ? "at a failed agent, in a failure outage or rejected"
+                         : "at a failed agent or in a failure outage";
+}
+
+/* An empty lane must not suggest that a rebalancing interrupted nobody. */
+static void tell_reassignment_outages(analysis_plot *p, const analysis_unserved *u, const char *id)
+{
+    if (analysis_has_table(p->results, "reassignment_outage") &&
+        analysis_any(p->results, "SELECT 1 FROM reassignment_outage WHERE run_id = %s"
+                                 " AND ended_ns / 1e9 > %.9f AND began_ns / 1e9 < %.9f",
+                     id, u->from_s, u->to_s))
+        analysis_plot_note(p, "Lanes of nodes omit the outages that other reassignments caused; "
+                              "--figure timeline shows them");
 }
 
 static void put_nodes_lane(analysis_plot *p, const analysis_unserved *u, guint g)
@@ -356,6 +368,7 @@ static void put_nodes_lane(analysis_plot *p, const analysis_unserved *u, guint g
     if (analysis_unmeasured_outages_note(p->results, id))
         analysis_plot_warn(p, "Under %s, the lane may omit nodes whose outages were not measured",
                            analysis_plot_series(p, g)->policy);
+    tell_reassignment_outages(p, u, id);
     const char *heading = analysis_print("%snodes %s: up to %s",
                                          analysis_scale_of(p->results, id) > 1 ? "sampled " : "",
                                          reason, analysis_format_count(run->nodes.most));
@@ -380,7 +393,6 @@ static void cover_unrecorded(analysis_plot *p, const analysis_unserved *u, doubl
                           COVER_TAG, words, share / 2);
 }
 
-/* The heading gives no peak, because packets that were held in a queue can be dropped together. */
 static void put_loss_lane(analysis_plot *p, const analysis_unserved *u, guint g)
 {
     const char *heading = analysis_print(

@@ -4,6 +4,7 @@
 
 #include <math.h>
 
+#include "analysis/base/failure_loss.h"
 #include "sim/capacity/health.h"
 #include "sim/capacity/values.h"
 
@@ -26,7 +27,7 @@ int64_t capacity_longer_recovery_ns(const capacity_try *t)
 
 /* Sums over the runs, from the crash up to the end of a second. */
 typedef struct running_total {
-    double lost, ended, load;
+    double lost, sent, load;
     double own_load;            /* of this second alone */
 } running_total;
 
@@ -37,12 +38,12 @@ static GArray *totals_after_crash(analysis_results *results, const char *run_ids
     running_total total = {0};
     g_array_append_val(totals, total);
     g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
-        "SELECT sum(lost_packets), sum(lost_packets + delivered_packets), avg(busiest_load)"
+        "SELECT sum(lost_packets), sum(" ANALYSIS_SENT_IN_SECOND "), avg(busiest_load)"
         " FROM failure_second WHERE run_id IN (%s) AND t_ns > %" G_GINT64_FORMAT
         " GROUP BY t_ns ORDER BY t_ns", run_ids, at_ns);
     while (analysis_row(results, s)) {
         total.lost += sqlite3_column_double(s, 0);
-        total.ended += sqlite3_column_double(s, 1);
+        total.sent += sqlite3_column_double(s, 1);
         total.own_load = sqlite3_column_double(s, 2);
         total.load += total.own_load;
         g_array_append_val(totals, total);
@@ -74,7 +75,7 @@ static bool period_holds(const period_limits *limits, const running_total *from,
 {
     const guint skipped = MIN(LOAD_PERIOD_S, length) - 1;
     const running_total *to = from + length;
-    if (to->lost - from->lost > limits->loss * (to->ended - from->ended) ||
+    if (to->lost - from->lost > limits->loss * (to->sent - from->sent) ||
         to->load - from[skipped].load > limits->mean_load * (length - skipped))
         return false;
     for (guint i = skipped + 1; isfinite(limits->peak_load) && i <= length; i++)

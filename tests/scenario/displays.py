@@ -144,7 +144,7 @@ def check_timeline(case):
     longest = case.db.execute("select mobile_node, sum(outage_s) from outages group by 1"
                               " order by 2 desc").fetchone()
     if longest:
-        near("nodes with outages", number(r"(\d+) had outages", script),
+        near("nodes with outages", number(r"(\d+) had [a-z ]+ outages", script),
              case.metric["failure_nodes_hit"], 0)
         first_row = sum(length for _, row, length, _ in dict(lines)["outages"] if row == 0)
         near("longest outage", first_row, longest[1], 1e-6)

@@ -367,7 +367,7 @@ Test(analysis_conclusions, a_timeline_begins_with_the_longest_outage_and_leaves_
     change_file("UPDATE failure SET ended_ns = 65e9");
     g_autoptr(analysis_drawing) d = figure("timeline");
     SAYS(d->script, "'mn50' 0, 'mn40' 1, 'mn19' 2, 'mn20' 3");
-    SAYS(d->script, "2 had outages");
+    SAYS(d->script, "2 had failure outages");
     SAYS(d->data, "ha0\n.*\n50 0 10 0\n80 0 ");
     SAYS(d->data, "outages\n.*\n(60 1 10 0\n)?60 0 20 0\n");
 }
