@@ -6,6 +6,7 @@
 #include "analysis/base/idle_failure.h"
 #include "analysis/base/outage_scope.h"
 #include "analysis/base/outage_totals.h"
+#include "analysis/base/scale_label.h"
 
 const char *analysis_probe_note(analysis_results *r, const char *ids)
 {
@@ -48,7 +49,8 @@ double analysis_shortest_resolved_outage_s(analysis_results *r, const char *ids)
 static const char *sampling_note(analysis_results *r, const char *ids)
 {
     const double step_s = analysis_number(r, "SELECT max(step_s) FROM (" UNRESOLVED_RUNS ")", ids);
-    if (!(step_s > 0))
+    /* A sample of the sessions shows no outages, and cannot have a probe. */
+    if (!(step_s > 0) || analysis_scale_of(r, ids) > 1)
         return NULL;
     return analysis_print("Fluid mode does not resolve outages shorter than a few steps of %s: it "
                           "may miss most of them and of the nodes hit, and show the others several "

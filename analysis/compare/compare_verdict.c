@@ -358,9 +358,10 @@ static void put_changes(const verdict *v)
     if (is_open)
         analysis_format_wrap(v->out, analysis_print(
             v->c->pairs->len < analysis_fewest_runs(v->c->level)
-                ? "Too few replications (%u) to decide whether %s is better or worse%s."
-                : "These %u replications do not show whether %s is better or worse%s.",
-            v->c->pairs->len, who, cost->len > 0 ? ", apart from its cost" : ""));
+                ? "Too few replications (%u) to decide whether %s is better or worse%s%s."
+                : "These %u replications do not show whether %s is better or worse%s%s.",
+            v->c->pairs->len, who, omits_classless(v) ? " in the metrics of classes" : "",
+            cost->len > 0 ? ", apart from its cost" : ""));
     put_sentence(v, who, first);
     put_sentence(v, first->len ? "But it" : who, second);
     put_sentence(v, first->len + second->len ? "It" : who, cost);

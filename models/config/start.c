@@ -6,6 +6,7 @@
 
 #include "models/config/demand.h"
 #include "models/config/server.h"
+#include "models/config/narrow_backhaul.h"
 #include "models/config/support.h"
 #include "models/config/support_conditions.h"
 
@@ -112,11 +113,26 @@ static bool start_is_rush(const model_settings *s)
              "report their load, which can unbalance the agents beyond the warm-up, as after " \
              "an outage. Unless that is intended, "
 
+static void remember_warning(void *has_warning, const char *text)
+{
+    (void)text;
+    *(bool *)has_warning = true;
+}
+
+/* A run with a steady start would only be called unreliable if it saturates a link. */
+static bool steady_start_would_help(const model_settings *s)
+{
+    bool has_narrow_backhaul = false;
+    model_backhaul_warnings(s, remember_warning, &has_narrow_backhaul);
+    g_autofree char *obstacle = model_obstacle(s, MODEL_STEADY_START, NULL);
+    return !obstacle && !has_narrow_backhaul;
+}
+
 const char *model_start_note(const model_settings *s)
 {
     if (s->mobile_nodes->steady_start || !start_is_rush(s))
         return NULL;
-    g_autofree char *obstacle = model_obstacle(s, MODEL_STEADY_START, NULL);
-    return obstacle ? RUSH "lengthen mobile-nodes.start-window, and scenario.warm-up with it"
-                    : RUSH "set mobile-nodes.steady-start = on";
+    return steady_start_would_help(s) ? RUSH "set mobile-nodes.steady-start = on"
+        : RUSH "lengthen mobile-nodes.start-window, with twice that as scenario.warm-up, until "
+               "`check` no longer prints this";
 }
