@@ -242,6 +242,25 @@ static double common_absence(const agent_view *v)
     return most - least > 0.005 ? NAN : most;
 }
 
+/* Adds the peak loss in failures if the loss of the whole run hides it. */
+static void add_failure_loss_rows(const agent_view *v, GArray *rows)
+{
+    g_autofree double *means = g_new(double, v->n), *worst = g_new(double, v->n);
+    bool is_hidden = false, runs_differ = false;
+    for (guint i = 0; i < v->n; i++) {
+        const analysis_distribution *d = v->distributions->pdata[i];
+        const double loss = analysis_metric(v->results, v->columns[i], "loss_ratio").mean;
+        means[i] = d->failure_loss.mean;
+        worst[i] = d->failure_loss.worst;
+        is_hidden = is_hidden || (worst[i] >= ANALYSIS_LEAST_UNSERVED && worst[i] > 2 * loss);
+        runs_differ = runs_differ || worst[i] > means[i];
+    }
+    if (is_hidden)
+        add_time_row(rows, "peak 10 s loss in failures", false, means, v->n);
+    if (is_hidden && runs_differ)
+        add_time_row(rows, "in the worst run", true, worst, v->n);
+}
+
 /* Adds the rows about all agents together, including the agents that the table omits. To save room,
  * the short form (`brief`) omits the time of overload if there was none. It has a row for the time
  * of absence only if that differs between the policies; otherwise the heading gives it. */
@@ -249,17 +268,12 @@ static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
 {
     g_autofree double *overloaded = g_new(double, v->n), *incomplete = g_new(double, v->n);
     g_autofree double *unserved = g_new(double, v->n);
-    g_autofree double *failure_loss = g_new(double, v->n);
-    bool mean_hides_peak = false;
     bool limits = false, measured = false, any_overloaded = false, any_unserved = false;
     for (guint i = 0; i < v->n; i++) {
         const analysis_distribution *d = v->distributions->pdata[i];
         overloaded[i] = d->overloaded;
         incomplete[i] = d->incomplete;
         unserved[i] = d->unserved;
-        failure_loss[i] = d->failure_loss;
-        mean_hides_peak = mean_hides_peak || (d->failure_loss >= ANALYSIS_LEAST_UNSERVED &&
-            d->failure_loss > 2 * analysis_metric(v->results, v->columns[i], "loss_ratio").mean);
         measured = measured || !isnan(d->overloaded);
         any_overloaded = any_overloaded || d->overloaded > 0;
         any_unserved = any_unserved || d->unserved >= ANALYSIS_LEAST_UNSERVED;
@@ -272,8 +286,7 @@ static void add_summary_rows(const agent_view *v, GArray *rows, bool brief)
         add_time_row(rows, "time any is out of service", false, incomplete, v->n);
     if (any_unserved)
         add_time_row(rows, "lost, not counted as load", false, unserved, v->n);
-    if (mean_hides_peak)
-        add_time_row(rows, "peak 10 s loss in failures", false, failure_loss, v->n);
+    add_failure_loss_rows(v, rows);
 }
 
 /* ---- tables ------------------------------------------------------------------------------- */

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/failure_loss.h"
 #include "analysis/base/format.h"
 #include "analysis/base/samples.h"
 

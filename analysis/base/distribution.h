@@ -15,6 +15,7 @@
 #pragma once
 
 #include "analysis/base/overload.h"
+#include "analysis/base/failure_loss.h"
 #include "analysis/base/results.h"
 
 enum { ANALYSIS_LORENZ_STEPS = 120 };
@@ -69,11 +70,11 @@ typedef struct analysis_distribution {
     /* has_left is false if agents were absent only at first, before a time in which all served. */
     bool has_left;
     double unserved;            /* share of the packets lost before an agent, which add no load */
-    double failure_loss;        /* see analysis_peak_failure_loss */
+    analysis_peak_loss failure_loss;
     /* The remaining values are means over windows, or NAN if there are no windows. If `limited` is
      * false, loads are in bit/s, and all agents have the same weight. */
     analysis_sample highest, lowest;    /* of all agents, whatever their pools; a value per run */
-    double even;                /* the load that every agent would have with perfect balance */
+    double even;                /* the mean load of the agents, weighted by their capacities */
     /* peak_to_mean, gini and lorenz cover only the windows with several agents in service. */
     double peak_to_mean, gini;
     bool has_load;

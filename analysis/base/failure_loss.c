@@ -15,24 +15,26 @@ double analysis_outage_loss_share(analysis_results *r, const analysis_runs *runs
     return part.n == all.n && all.mean > 0 ? part.mean / all.mean : NAN;
 }
 
-/* A row of failure_second has the end of its second. The windows of a failure follow each other
+/* A row of failure_traffic has the end of its second. The windows of a failure follow each other
  * from its start, or from the end of the warm-up, and the last one may outlast the failure. */
-double analysis_peak_failure_loss(analysis_results *r, const analysis_runs *runs)
+analysis_peak_loss analysis_peak_failure_loss(analysis_results *r, const analysis_runs *runs)
 {
-    if (!analysis_has_table(r, "failure_second"))
-        return NAN;
+    const analysis_peak_loss unknown = {NAN, NAN};
+    if (!analysis_has_table(r, "failure_traffic"))
+        return unknown;
     g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
         "WITH periods AS (SELECT DISTINCT run_id, max(began_ns, 1e9 * quantity(value)) AS from_ns,"
         "  coalesce(ended_ns, 9e18) AS to_ns FROM run_param CROSS JOIN failure USING (run_id)"
         "  WHERE run_id IN (%s) AND key = 'scenario.warm-up'),"
         " windows AS (SELECT run_id,"
         "  total(lost_packets) / total(" ANALYSIS_SENT_IN_SECOND ") AS ratio"
-        "  FROM periods CROSS JOIN failure_second USING (run_id)"
+        "  FROM periods CROSS JOIN failure_traffic USING (run_id)"
         "  WHERE to_ns > from_ns AND t_ns > from_ns AND t_ns < to_ns + 10e9"
         "  GROUP BY run_id, from_ns, to_ns, CAST((t_ns - from_ns - 1) / 10e9 AS INTEGER)"
         "  HAVING count(*) = 10)"
-        " SELECT avg(peak) FROM (SELECT max(ratio) AS peak FROM windows GROUP BY run_id)",
-        runs->ids);
-    return analysis_row(r, s) && sqlite3_column_type(s, 0) != SQLITE_NULL
-        ? sqlite3_column_double(s, 0) : NAN;
+        " SELECT avg(peak), max(peak)"
+        " FROM (SELECT max(ratio) AS peak FROM windows GROUP BY run_id)", runs->ids);
+    if (!analysis_row(r, s) || sqlite3_column_type(s, 0) == SQLITE_NULL)
+        return unknown;
+    return (analysis_peak_loss){sqlite3_column_double(s, 0), sqlite3_column_double(s, 1)};
 }

@@ -5,7 +5,7 @@
 
 #include "analysis/base/results.h"
 
-/* SQL: the packets that were sent in a row of failure_second. */
+/* SQL: the packets that were sent in a row of failure_traffic. */
 #define ANALYSIS_SENT_IN_SECOND "delivered_packets + lost_packets + in_flight_packets"
 
 /* Returns the share of the lost packets whose node was in an outage. It is NAN if outages were not
@@ -13,6 +13,11 @@
  * had probe traffic. */
 double analysis_outage_loss_share(analysis_results *results, const analysis_runs *runs);
 
-/* Returns the highest loss ratio over 10 s, of the windows after the warm-up in which some agent
- * has failed or drains. It is the mean of the runs' peaks, or NAN if no run has such a window. */
-double analysis_peak_failure_loss(analysis_results *results, const analysis_runs *runs);
+/* The mean and the highest of the runs' peaks. Both are NAN if no run has one. */
+typedef struct analysis_peak_loss {
+    double mean, worst;
+} analysis_peak_loss;
+
+/* A run's peak is its highest loss ratio over 10 s, of the windows after the warm-up in which some
+ * agent has failed or drains. */
+analysis_peak_loss analysis_peak_failure_loss(analysis_results *results, const analysis_runs *runs);

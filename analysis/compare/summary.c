@@ -650,22 +650,43 @@ static void put_brief_tables(table *whole)
     put_main_causes(whole);
 }
 
+/* Groups the complete runs among `ids`. An interrupted run covers another period, so it must not
+ * enter a mean. Returns NULL if the file is damaged. */
+static GPtrArray *complete_groups(analysis_results *r, const char *ids)
+{
+    g_autoptr(GArray) run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
+        "SELECT run_id FROM json_each('[%s]') JOIN run ON run_id = value"
+        " WHERE status = 'complete' ORDER BY key", ids);
+    while (analysis_row(r, s))
+        g_array_append_val(run_ids, (int64_t){sqlite3_column_int64(s, 0)});
+    return analysis_group_runs(r, (const int64_t *)(void *)run_ids->data, run_ids->len, NULL);
+}
+
+static void put_summary_tables(analysis_results *r, const GPtrArray *groups,
+                               const analysis_style *style, GString *out)
+{
+    analysis_runs **columns = (analysis_runs **)groups->pdata;
+    g_autofree char *ids = join_ids(columns, groups->len);
+    put_deviation(groups, style, out);
+    table whole = {.results = r, .style = style, .columns = columns, .n = groups->len, .ids = ids,
+                   .is_sample = analysis_scale_of(r, ids) > 1, .out = out};
+    if (style->brief)
+        put_brief_tables(&whole);
+    else
+        put_in_parts(&whole, put_summary_table);
+    analysis_marks_legend(out->str, out);
+}
+
 static void summarise_text(analysis_results *r, const GPtrArray *groups,
                            const analysis_style *style, GString *out)
 {
     analysis_runs **columns = (analysis_runs **)groups->pdata;
     g_autofree char *ids = join_ids(columns, groups->len);
     put_summary_title(r, style, ids, columns[0]->scenario, out);
-    put_deviation(groups, style, out);
-    table whole = {.results = r, .style = style, .columns = columns, .n = groups->len, .ids = ids,
-                   .is_sample = analysis_scale_of(r, ids) > 1, .out = out};
-    bool any = analysis_any(r, "SELECT 1 FROM run WHERE status = 'complete' AND run_id IN (%s)",
-                            ids);
-    if (any && style->brief)
-        put_brief_tables(&whole);
-    else if (any)
-        put_in_parts(&whole, put_summary_table);
-    analysis_marks_legend(out->str, out);
+    g_autoptr(GPtrArray) complete = complete_groups(r, ids);
+    if (complete && complete->len > 0)
+        put_summary_tables(r, complete, style, out);
     analysis_summary_remarks(r, groups, ids, style, out);
 }
 

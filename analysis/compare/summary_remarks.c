@@ -23,8 +23,11 @@ static void put_incomplete(analysis_results *r, const char *ids, GString *out)
         "SELECT group_concat(printf('run %%d (%%s): %%s at %%s', run_id, policy, status,"
         " moment(run_id, coalesce(simulated_ns, 0), 3)), char(10)) FROM run WHERE run_id IN (%s)"
         " AND status <> 'complete'", ids);
-    if (text)
-        g_string_append_printf(out, "%s%s\n", g_str_has_suffix(out->str, "\n\n") ? "" : "\n", text);
+    if (!text)
+        return;
+    g_string_append_printf(out, "%s%s\n", g_str_has_suffix(out->str, "\n\n") ? "" : "\n", text);
+    if (analysis_any(r, "SELECT 1 FROM run WHERE run_id IN (%s) AND status = 'complete'", ids))
+        g_string_append(out, "The tables have only the complete runs.\n");
 }
 
 /* Does `note` end with the text `told`, which the reader has seen? Only the end is compared,

@@ -217,12 +217,12 @@ static void read_loss_lane(analysis_results *r, int64_t run_id, const analysis_u
                            unserved_run *run)
 {
     run->loss_from_s = NAN;
-    if (!analysis_has_table(r, "failure_second"))
+    if (!analysis_has_table(r, "failure_traffic"))
         return;
     const double steps_per_s = STEPS / (u->to_s - u->from_s);
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
         "SELECT t_ns / 1e9, lost_packets, avg(" ANALYSIS_SENT_IN_SECOND ") OVER ()"
-        " FROM failure_second WHERE run_id = ?1 ORDER BY t_ns");
+        " FROM failure_traffic WHERE run_id = ?1 ORDER BY t_ns");
     while (analysis_row(r, s)) {
         const double end_s = sqlite3_column_double(s, 0), lost = sqlite3_column_double(s, 1);
         const double first = floor((end_s - 1 - u->from_s) * steps_per_s);

@@ -24,7 +24,7 @@ static const model_metric rows[] = {
  * row is complete only when the run ends. */
 typedef struct recovery {
     const model_measure *measure;
-    GArray *rows;               /* sim_row_failure_second; t_ns is 0 until its second has ended */
+    GArray *rows;               /* sim_row_failure_traffic; t_ns is 0 until its second has ended */
     int64_t first_second;       /* of rows[0]: that of the first failure, or else the current one */
 } recovery;
 
@@ -34,7 +34,7 @@ static void *recovery_begin(model_measure *m)
         return NULL;
     recovery *r = g_new0(recovery, 1);
     r->measure = m;
-    r->rows = g_array_new(FALSE, TRUE, sizeof(sim_row_failure_second));
+    r->rows = g_array_new(FALSE, TRUE, sizeof(sim_row_failure_traffic));
     return r;
 }
 
@@ -44,16 +44,16 @@ static void recovery_free(void *self)
     g_free(self);
 }
 
-static sim_row_failure_second *row_of_second(recovery *r, int64_t second)
+static sim_row_failure_traffic *row_of_second(recovery *r, int64_t second)
 {
     const guint index = (guint)(second - r->first_second);
     if (index >= r->rows->len)
         g_array_set_size(r->rows, index + 1);
-    return &g_array_index(r->rows, sim_row_failure_second, index);
+    return &g_array_index(r->rows, sim_row_failure_traffic, index);
 }
 
 /* Returns NULL for signalling, and for packets that were sent before the first row. */
-static sim_row_failure_second *row_of_packet(recovery *r, const sim_packet *packet)
+static sim_row_failure_traffic *row_of_packet(recovery *r, const sim_packet *packet)
 {
     const int64_t second = packet->created_ns / SIM_SECOND_NS;
     const bool counts = packet->flow != SIM_NO_FLOW && second >= r->first_second;
@@ -64,7 +64,7 @@ static void recovery_lost(void *self, sim_id where, const sim_packet *packet, un
 {
     (void)where;
     (void)cause;
-    sim_row_failure_second *row = row_of_packet(self, packet);
+    sim_row_failure_traffic *row = row_of_packet(self, packet);
     if (row)
         row->lost_packets += packet->count;
 }
@@ -72,14 +72,14 @@ static void recovery_lost(void *self, sim_id where, const sim_packet *packet, un
 static void recovery_delivered(void *self, const sim_packet *packet, bool to_node)
 {
     (void)to_node;
-    sim_row_failure_second *row = row_of_packet(self, packet);
+    sim_row_failure_traffic *row = row_of_packet(self, packet);
     if (row)
         row->delivered_packets += packet->count;
 }
 
 static void recovery_in_flight(void *self, const sim_packet *packet)
 {
-    sim_row_failure_second *row = row_of_packet(self, packet);
+    sim_row_failure_traffic *row = row_of_packet(self, packet);
     if (row)
         row->in_flight_packets += packet->count;
 }
@@ -88,7 +88,7 @@ static void recovery_second(void *self, int64_t second)
 {
     recovery *r = self;
     const model_measure *m = r->measure;
-    sim_row_failure_second *row = row_of_second(r, second);
+    sim_row_failure_traffic *row = row_of_second(r, second);
     row->t_ns = (second + 1) * SIM_SECOND_NS;
     row->busiest_load = NAN;
     for (uint32_t i = 0; i < m->setup.n_agents; i++) {
@@ -107,9 +107,9 @@ static void recovery_finish(void *self, const model_measure *m)
     recovery *r = self;
     sim_packet_pool_each(m->setup.net->packets, recovery_in_flight, r);
     for (guint i = 0; i < r->rows->len; i++) {
-        const sim_row_failure_second *row = &g_array_index(r->rows, sim_row_failure_second, i);
+        const sim_row_failure_traffic *row = &g_array_index(r->rows, sim_row_failure_traffic, i);
         if (row->t_ns > 0)
-            sim_put(m->setup.sink, failure_second, row);
+            sim_put(m->setup.sink, failure_traffic, row);
     }
     for (uint32_t i = 0; i < m->setup.n_agents; i++) {
         const uint32_t number = m->failures->agents[i].last;

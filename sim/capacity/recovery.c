@@ -8,7 +8,7 @@
 #include "sim/capacity/health.h"
 #include "sim/capacity/values.h"
 
-enum { LOAD_PERIOD_S = 10 };    /* of busiest_load in the table failure_second */
+enum { LOAD_PERIOD_S = 10 };    /* of busiest_load in the table failure_traffic */
 
 int64_t capacity_longer_recovery_ns(const capacity_try *t)
 {
@@ -39,7 +39,7 @@ static GArray *totals_after_crash(analysis_results *results, const char *run_ids
     g_array_append_val(totals, total);
     g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
         "SELECT sum(lost_packets), sum(" ANALYSIS_SENT_IN_SECOND "), avg(busiest_load)"
-        " FROM failure_second WHERE run_id IN (%s) AND t_ns > %" G_GINT64_FORMAT
+        " FROM failure_traffic WHERE run_id IN (%s) AND t_ns > %" G_GINT64_FORMAT
         " GROUP BY t_ns ORDER BY t_ns", run_ids, at_ns);
     while (analysis_row(results, s)) {
         total.lost += sqlite3_column_double(s, 0);
@@ -51,7 +51,7 @@ static GArray *totals_after_crash(analysis_results *results, const char *run_ids
     return totals;
 }
 
-/* What the table failure_second can show of the requirements and of the checks of health.h. */
+/* What the table failure_traffic can show of the requirements and of the checks of health.h. */
 typedef struct period_limits {
     double loss, mean_load, peak_load;
 } period_limits;

@@ -242,7 +242,7 @@ Test(analysis_summary, policies_side_by_side_and_replications_averaged)
     put_run("static-dhaad", 1, 0.5, SIM_RUN_COMPLETE);
     put_run("static-dhaad", 2, 0.7, SIM_RUN_COMPLETE);
     put_run("hybrid:tuned", 1, 0.9, SIM_RUN_COMPLETE);
-    put_run("hybrid:tuned", 2, 0.9, SIM_RUN_INTERRUPTED);
+    put_run("hybrid:tuned", 2, 0.3, SIM_RUN_INTERRUPTED);
     static const int64_t ids[] = {1, 2, 3, 4};
     g_autofree char *text = summary_of(ids, 4, false);
     has(text, "^ +static-dhaad +hybrid:tuned$");
