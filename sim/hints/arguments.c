@@ -111,7 +111,7 @@ static char *second_file_hint(const sim_syntax *command, const char *file, const
     if (g_str_has_suffix(word, ".db") && g_str_has_suffix(file, ".db"))
         return g_strdup_printf("one results file at a time, and files cannot be merged. To see "
                                "runs together, repeat the command that wrote %s with --out %s",
-                               word, sim_cli_quote(file));
+                               sim_cli_quote(word), sim_cli_quote(file));
     if (strcmp(command->name, "new") == 0)
         return !sim_hint_is_scenario(file) && !sim_hint_is_scenario(word) ? NULL
             : g_strconcat("name one file to write; ", sim_hint_substitute(command, "--base"), NULL);

@@ -129,6 +129,13 @@ const sim_synonym sim_synonyms[] = {
     {"dl", "down"},
     {"bidirectional duplex", "both"},
 
+    /* Messages. */
+    {"bu", "binding-update"},
+    {"ba back", "binding-acknowledgement"},
+    {"ra", "router-advertisement"},
+    {"ns", "neighbour-solicitation"},
+    {"na", "neighbour-advertisement"},
+
     /* Metrics and figures. */
     {"fairness", "jain_load jain lorenz"},
     {"avg average", "mean"},

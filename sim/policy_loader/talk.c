@@ -175,6 +175,10 @@ static bool tell_end(sim_talk *t, GError **error)
     if (WIFSIGNALED(status))
         return talk_fail(error, "the program was ended by a signal: %s",
                          g_strsignal(WTERMSIG(status)));
+    if (WEXITSTATUS(status) == 0)
+        return talk_fail(error, "the program has ended with exit code 0 instead of answering. It "
+                         "must loop over its standard input (`for line in sys.stdin:`), and print "
+                         "one reply for each line");
     return talk_fail(error, "the program has ended with exit code %d instead of answering; see "
                      "what it has printed", WEXITSTATUS(status));
 }

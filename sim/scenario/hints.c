@@ -122,6 +122,9 @@ const char *sim_hint_section(const sim_request *request, const char *word, const
         (*name && g_regex_match_simple("^(mobile-)?node$", word, G_REGEX_RAW, 0)))
         return "; single nodes have no section. Define a class with [nodes NAME] and `count = 1`, "
                "and give it traffic with `class = NAME` in a [traffic NAME]";
+    if (*name && g_regex_match_simple("^((node-?)?(class|group|type)|users|ues)$", word,
+                                      G_REGEX_CASELESS | G_REGEX_RAW, 0))
+        return hint_text("; for a class of nodes, write [nodes %s]", name);
     if (g_regex_match_simple("^(links?|channels?|network|topology|core|routers?|backbone)$", word,
                              G_REGEX_CASELESS | G_REGEX_RAW, 0))
         return "; the topology is fixed. [home-agents] and [mobile-nodes] set its size, and "
@@ -186,6 +189,8 @@ const char *sim_hint_key_substitute(const char *key)
          "the option --out FILE.db names the results file"},
         {"weights?|capacities",
          "give each agent its own `capacity` in a section [home-agent NAME], such as ha0"},
+        {"rtt|round-?trip(-?(time|delay))?",
+         "`delay` in [access], [correspondents] or [site NAME] is one way, so give half"},
         {"csv|output-?format", "results are an SQLite file, and `mip6sim export` writes CSV"},
         {"jobs|threads|workers", "the option --jobs N sets the number of parallel runs"},
     };
@@ -242,7 +247,33 @@ static const char *own_key_meant(const sim_group *group, const char *key, const 
         ? same : NULL;
 }
 
-const char *sim_hint_key(const sim_request *request, const sim_section *section, const char *key)
+/* For a length of time in a section that takes the time of the end; otherwise NULL. Renaming the
+ * key alone would be accepted, and would change the experiment. */
+static const char *length_for_end_hint(GPtrArray *names, const char *key)
+{
+    static const char *const ends[] = {"until", "stop", "recover"};
+    if (!g_regex_match_simple("^(duration|length|lasts|for|down-?time|outage|repair-?time)$", key,
+                              G_REGEX_CASELESS | G_REGEX_RAW, 0))
+        return NULL;
+    for (size_t i = 0; i < G_N_ELEMENTS(ends); i++)
+        if (g_ptr_array_find_with_equal_func(names, ends[i], g_str_equal, NULL))
+            return hint_text("; give the time of the end as `%s`, not a length: for 30 s from 20 s "
+                             "on, write `%s = 50 s`", ends[i], ends[i]);
+    return NULL;
+}
+
+/* The keys of a policy program are those that its file declares. Returns "" for other sections. */
+static const char *declaration_hint(const sim_section *section, const char *key)
+{
+    const char *file = section->variant ? section->variant->file : NULL;
+    if (!file || strcmp(file, "-") == 0 || g_str_has_suffix(file, ".so"))
+        return "";
+    return hint_text(". If it is a key of your program, declare it with the comment `# policy.%s = "
+                     "DEFAULT` below the first line", key);
+}
+
+static const char *nearest_key_hint(const sim_request *request, const sim_section *section,
+                                    const char *key)
 {
     g_autoptr(GPtrArray) names = key_names_of(section->group, section->variant);
     g_autoptr(GPtrArray) paths = sim_key_paths(request->groups, request->n_groups);
@@ -256,6 +287,8 @@ const char *sim_hint_key(const sim_request *request, const sim_section *section,
                          (int)(dot - key), key);
     if (sim_nearest_is_plain(key, names) && !is_path)
         return sim_nearest_hint(key, names);
+    if (length_for_end_hint(names, key))
+        return length_for_end_hint(names, key);
     if (sim_hint_key_substitute(key))
         return sim_hint_key_substitute(key);
     if (elsewhere->len == 0 || (here->len > 0 && !is_path))
@@ -273,6 +306,14 @@ const char *sim_hint_key(const sim_request *request, const sim_section *section,
     /* The user may have meant a key of this section after all. */
     return hint_text("%s%s This section has %s", place, g_str_has_suffix(place, "?") ? "" : ".",
                      sim_names_text(names));
+}
+
+const char *sim_hint_key(const sim_request *request, const sim_section *section, const char *key)
+{
+    const char *nearest = nearest_key_hint(request, section, key);
+    const char *declaration = declaration_hint(section, key);
+    const bool has_stop = *declaration && g_str_has_suffix(nearest, "?");
+    return hint_text("%s%s", nearest, declaration + (has_stop ? strlen(".") : 0));
 }
 
 const char *sim_hint_foreign_key(const sim_section *section, const char *key)
@@ -424,6 +465,10 @@ static const char *special_value_hint(const sim_request *request, const sim_sect
                          strstr(value, "//") ? " (a comment begins with a blank and #)" : "");
     if (g_regex_match_simple("[,; ]\\s*[\\w-]+\\.[\\w-]+\\s*=", value, G_REGEX_RAW, 0))
         return "; give each setting a --set or a line of its own";
+    if (strcmp(key->name, "nodes") == 0 && g_ascii_isalpha(*value) && strcmp(value, "all") != 0 &&
+        sim_key_find(section->group->keys, section->group->n_keys, "class"))
+        return hint_text("; if that is a class, write `class = %s`. Single nodes need a class of "
+                         "their own, such as [nodes NAME] with `count = 1`", value);
     if (other)
         return hint_text("; such a value belongs to the key `%s`", other);
     if (key->kind == SIM_KEY_CHOICE) {
