@@ -164,7 +164,7 @@ static void loss_notes(const model_hazards *z, void (*line)(void *user, const ch
                    "or left meanwhile. To avoid that, remove the overload that delays them");
     /* A later failure can lose far more packets, which makes the overflow no less serious. */
     const bool overflow_matters = 10 * z->overflowed > z->lost ||
-                                  100 * z->overflowed > z->delivered;
+                                  100 * z->overflowed > z->world->net.measured.sent;
     if (z->overflowed >= FEWEST && overflow_matters &&
         s->system->kind == MODEL_SYSTEM_ACTIVE_STANDBY && s->system->groups < s->n_agents)
         line(user, "the queue of a master dropped many packets while no agent had failed yet, and "

@@ -14,8 +14,8 @@
 
 #pragma once
 
-#include "analysis/base/overload.h"
 #include "analysis/base/failure_loss.h"
+#include "analysis/base/overload.h"
 #include "analysis/base/results.h"
 
 enum { ANALYSIS_LORENZ_STEPS = 120 };

@@ -54,7 +54,8 @@ static const analysis_hazard_kind kinds[] = {
     {"hang", .beginning = "a hung agent "},
     {"late-packets", .beginning = "most lost packets"},
     {"full-master", "the queue of a master",
-     "the queue of a master dropped many packets before any failure, since standbys forward nothing",
+     "the queue of a master dropped many packets before any failure, since standbys forward "
+     "nothing",
      "To share the load, use more groups, as in the policy active-standby:2"},
 };
 

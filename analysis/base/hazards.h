@@ -27,8 +27,8 @@
     "  iif(" ANALYSIS_IS_HAZARD ", substr(text, 1, instr(text || '. ', '. ') - 1), text))))"
 
 /* The hazards of these runs ("1, 2"). Each begins with the runs that have it: "under fair, " if all
- * runs of that policy do, or else with a count for each policy, as in "in 3 of 20 runs under fair, ".
- * If these are only a few points of a sweep, it names them too. */
+ * runs of that policy do, or else a count for each policy, as in "in 3 of 20 runs under fair, ". If
+ * these are only a few points of a sweep, it names them too. */
 GPtrArray *analysis_recorded_hazards(analysis_results *results, const char *ids);
 /* Returns those notes, followed by analysis_bottleneck_notes. */
 GPtrArray *analysis_hazard_notes(analysis_results *results, const char *ids);

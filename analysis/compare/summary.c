@@ -663,31 +663,26 @@ static GPtrArray *complete_groups(analysis_results *r, const char *ids)
     return analysis_group_runs(r, (const int64_t *)(void *)run_ids->data, run_ids->len, NULL);
 }
 
-static void put_summary_tables(analysis_results *r, const GPtrArray *groups,
-                               const analysis_style *style, GString *out)
+/* The title, tables and remarks describe the complete runs, unless there are none. */
+static void summarise_text(analysis_results *r, const GPtrArray *all, const analysis_style *style,
+                           GString *out)
 {
-    analysis_runs **columns = (analysis_runs **)groups->pdata;
-    g_autofree char *ids = join_ids(columns, groups->len);
-    put_deviation(groups, style, out);
-    table whole = {.results = r, .style = style, .columns = columns, .n = groups->len, .ids = ids,
-                   .is_sample = analysis_scale_of(r, ids) > 1, .out = out};
-    if (style->brief)
-        put_brief_tables(&whole);
-    else
-        put_in_parts(&whole, put_summary_table);
-    analysis_marks_legend(out->str, out);
-}
-
-static void summarise_text(analysis_results *r, const GPtrArray *groups,
-                           const analysis_style *style, GString *out)
-{
+    g_autofree char *all_ids = join_ids((analysis_runs **)all->pdata, all->len);
+    g_autoptr(GPtrArray) complete = complete_groups(r, all_ids);
+    const bool has_tables = complete && complete->len > 0;
+    const GPtrArray *groups = has_tables ? complete : all;
     analysis_runs **columns = (analysis_runs **)groups->pdata;
     g_autofree char *ids = join_ids(columns, groups->len);
     put_summary_title(r, style, ids, columns[0]->scenario, out);
-    g_autoptr(GPtrArray) complete = complete_groups(r, ids);
-    if (complete && complete->len > 0)
-        put_summary_tables(r, complete, style, out);
-    analysis_summary_remarks(r, groups, ids, style, out);
+    put_deviation(groups, style, out);
+    table whole = {.results = r, .style = style, .columns = columns, .n = groups->len, .ids = ids,
+                   .is_sample = analysis_scale_of(r, ids) > 1, .out = out};
+    if (has_tables && style->brief)
+        put_brief_tables(&whole);
+    else if (has_tables)
+        put_in_parts(&whole, put_summary_table);
+    analysis_marks_legend(out->str, out);
+    analysis_summary_remarks(r, groups, ids, all_ids, style, out);
 }
 
 char *analysis_summary(const char *path, const int64_t *run_ids, size_t n,

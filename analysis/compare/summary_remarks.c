@@ -27,7 +27,7 @@ static void put_incomplete(analysis_results *r, const char *ids, GString *out)
         return;
     g_string_append_printf(out, "%s%s\n", g_str_has_suffix(out->str, "\n\n") ? "" : "\n", text);
     if (analysis_any(r, "SELECT 1 FROM run WHERE run_id IN (%s) AND status = 'complete'", ids))
-        g_string_append(out, "The tables have only the complete runs.\n");
+        g_string_append(out, "This summary covers only the complete runs.\n");
 }
 
 /* Does `note` end with the text `told`, which the reader has seen? Only the end is compared,
@@ -188,7 +188,7 @@ static const char *breakdown_words(analysis_results *r, const char *ids)
 }
 
 void analysis_summary_remarks(analysis_results *r, const GPtrArray *groups, const char *ids,
-                              const analysis_style *style, GString *out)
+                              const char *all_ids, const analysis_style *style, GString *out)
 {
     /* A sample has no rows for the balance of nodes, the nodes hit by failures, or returns. */
     const bool has_all_rows = !style->brief && analysis_scale_of(r, ids) <= 1;
@@ -214,11 +214,11 @@ void analysis_summary_remarks(analysis_results *r, const GPtrArray *groups, cons
     const char *probes = style->brief ? NULL : analysis_probe_note(r, ids);
     if (probes)
         g_string_append_printf(out, "%s.\n", probes);
-    put_incomplete(r, ids, out);
+    put_incomplete(r, all_ids, out);
     put_summary_notes(r, ids, style, out);
     if (style->brief)
         analysis_format_wrap(out, analysis_print("Results: %s, run_id %s. --details prints more%s.",
-                                                 r->path, ids, breakdown_words(r, ids)));
+                                                 r->path, all_ids, breakdown_words(r, ids)));
     else
-        g_string_append_printf(out, "\nResults: %s, run_id %s\n", r->path, ids);
+        g_string_append_printf(out, "\nResults: %s, run_id %s\n", r->path, all_ids);
 }

@@ -5,8 +5,8 @@
 #include <math.h>
 
 #include "models/config/demand.h"
-#include "models/config/server.h"
 #include "models/config/narrow_backhaul.h"
+#include "models/config/server.h"
 #include "models/config/support.h"
 #include "models/config/support_conditions.h"
 
@@ -119,7 +119,7 @@ static void remember_warning(void *has_warning, const char *text)
     *(bool *)has_warning = true;
 }
 
-/* A run with a steady start would only be called unreliable if it saturates a link. */
+/* A steady start is no remedy if a backhaul may be saturated, since such a run is unreliable. */
 static bool steady_start_would_help(const model_settings *s)
 {
     bool has_narrow_backhaul = false;

@@ -23,7 +23,8 @@ Test(analysis_short_notes, findings_keep_their_scopes_and_unknown_notes_stay_who
     g_autoptr(GPtrArray) shorter = analysis_short_notes(notes);
     cr_assert_eq(shorter->len, 2);
     cr_assert_str_eq(shorter->pdata[0],
-                     "full queues dropped many registration messages, which can prolong outages. Under "
+                     "full queues dropped many registration messages, which can prolong "
+                     "outages. Under "
                      "a, b, an agent declared a working peer down. Try "
                      "home-agents.signalling-priority = on");
     cr_assert_str_eq(shorter->pdata[1], notes->pdata[1]);

@@ -248,6 +248,7 @@ Test(analysis_summary, policies_side_by_side_and_replications_averaged)
     has(text, "^ +static-dhaad +hybrid:tuned$");
     has(text, "^  Jain's index of load +0.600 \\(0.141\\) +0.900$");
     has(text, "^Means over replications \\(standard deviation; confidence intervals need 20\\)$");
+    has(text, "seed 1, 3 runs of ");
     has(text, "^run 4 \\(hybrid:tuned\\): interrupted at 60.000 s$");
     g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
     for (char **l = lines; *l; l++)
