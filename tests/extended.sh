@@ -84,11 +84,14 @@ main_job() {
     sqlite3 own.db "$fingerprints" | diff - fingerprints
 }
 
+# To save time, the packages that are tested here optimise only the code on a packet's path. Fortified functions need
+# optimisation, so the other code does without them.
+UNOPTIMISED='-O0 -g0 -U_FORTIFY_SOURCE'
+
 # The packages are unpacked rather than installed, which leaves this system as it is; tests/packages.sh installs them.
-# To save time, only the code on a packet's path is fully optimised here.
 step_deb() {
     command -v dpkg-deb >/dev/null || skip 'this is not Debian'
-    env -u DEV make --no-print-directory deb REST_OPT=-Og
+    env -u DEV make --no-print-directory deb REST_OPT="$UNOPTIMISED" DEBUG=-g0
     local package
     for package in mip6sim libmip6-dev mip6-daemons; do
         dpkg-deb --extract build/deb/"$package"_*.deb "$work/root"
@@ -102,7 +105,7 @@ step_conda() {
     local client
     client=$(make -s conda-client)
     make --no-print-directory conda-tools || skip 'rattler-build is missing, and no conda client could install it'
-    env -u DEV make --no-print-directory conda REST_OPT=-Og
+    env -u DEV make --no-print-directory conda REST_OPT="$UNOPTIMISED"
     [ -n "$client" ] || skip 'the packages pass their tests, but there is no conda client to install them'
     "$client" create --quiet --yes --prefix "$work/environment" --override-channels \
         --channel "file://$PWD/build/conda" --channel conda-forge mip6sim-base
