@@ -139,8 +139,8 @@ static bool read_cells(const model_settings *s, const model_sites *r, uint32_t s
     }
     return !wrong || sim_config_fail(r->sections[site], "cells", error,
                                      "`%s` is not a number from 0 to %u, or a range such as 0-%u. "
-                                     "For more cells, raise `routers` of [access]", wrong, most,
-                                     most);
+                                     "Cells are numbered from 0; `routers` of [access] adds more",
+                                     wrong, most, most);
 }
 
 static void set_distance(const model_sites *r, uint32_t from, uint32_t to, int64_t delay_ns)

@@ -296,8 +296,8 @@ static mip6_choice program_look(const mip6_view *v)
         c.branch = MIP6_BRANCH_THRESHOLD;
     else if (answer)
         program_refuse(answer,
-                       "one of `nodes` and one of `others`, such as `mn5 ha0`, or `stay`. Names "
-                       "with spaces may be quoted as in JSON");
+                       "one of `nodes` and one of `others`, in this order, such as `mn5 ha0`, or "
+                       "`stay`. Names with spaces may be quoted as in JSON");
     return c;
 }
 

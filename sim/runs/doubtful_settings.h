@@ -1,0 +1,9 @@
+/* Notes on settings that are valid, but probably do not give the experiment that was meant.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "sim/scenario/scenario.h"
+
+/* Adds the notes and warnings to the configuration. One that has errors gets none. */
+void sim_doubtful_settings_note(sim_config *config);
