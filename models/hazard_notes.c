@@ -168,8 +168,8 @@ static void loss_notes(const model_hazards *z, void (*line)(void *user, const ch
     if (z->overflowed >= FEWEST && overflow_matters &&
         s->system->kind == MODEL_SYSTEM_ACTIVE_STANDBY && s->system->groups < s->n_agents)
         line(user, "the queue of a master dropped many packets while no agent had failed yet, and "
-                   "standbys forward nothing. To share the load, use more groups, as in the "
-                   "policy active-standby:2");
+                   "standbys forward nothing. To share the load, use more groups: the policy "
+                   "active-standby:N has N, up to one for each agent");
 }
 
 static bool has_false_takeover(const model_world *w)

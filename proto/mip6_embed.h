@@ -135,6 +135,7 @@ typedef enum mip6_handoff_end { MIP6_HANDOFF_EXPIRED, MIP6_HANDOFF_TARGET_GONE,
 typedef struct mip6_decision {
     mip6_branch branch;
     bool repeated;              /* the node was sent to its recorded target once more */
+    bool is_full;               /* the agent was at max_bindings, tentative bindings included */
     uint16_t own_queue, own_count;
     uint16_t target_queue, target_count;
     int64_t information_age_ns; /* age of the target's last load report; -1: none */

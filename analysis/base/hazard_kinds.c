@@ -56,7 +56,7 @@ static const analysis_hazard_kind kinds[] = {
     {"full-master", "the queue of a master",
      "the queue of a master dropped many packets before any failure, since standbys forward "
      "nothing",
-     "To share the load, use more groups, as in the policy active-standby:2"},
+     "To share the load, use more groups (active-standby:N), up to one for each agent"},
 };
 
 static const analysis_hazard_kind *kind_beginning(const char *text)

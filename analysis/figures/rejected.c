@@ -20,10 +20,12 @@ static analysis_rejected count_rejected(analysis_results *r, int64_t run_id, con
 {
     g_autofree char *waits = rejected_waits_sql(r, run_id);
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
-        "SELECT count(DISTINCT node), max(seconds) FROM %s WHERE %s", waits, condition);
+        "SELECT count(DISTINCT node), max(seconds), max(ended_ns >= simulated_ns) FROM %s"
+        " JOIN run ON run_id = ?1 WHERE %s", waits, condition);
     if (!analysis_row(r, s))
         return (analysis_rejected){0};
-    return (analysis_rejected){(guint)sqlite3_column_int(s, 0), sqlite3_column_double(s, 1)};
+    return (analysis_rejected){(guint)sqlite3_column_int(s, 0), sqlite3_column_double(s, 1),
+                               sqlite3_column_int(s, 2)};
 }
 
 analysis_rejected analysis_rejected_in_run(analysis_results *r, int64_t run_id)
@@ -40,6 +42,7 @@ analysis_rejected analysis_rejected_without_outage(analysis_results *r, const an
             " AND node NOT IN (SELECT mn_id FROM outage WHERE run_id = ?1)");
         all.nodes += one.nodes;
         all.longest_s = fmax(all.longest_s, one.longest_s);
+        all.has_unfinished = all.has_unfinished || one.has_unfinished;
     }
     return all;
 }

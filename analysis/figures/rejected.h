@@ -9,6 +9,7 @@
 typedef struct analysis_rejected {
     guint nodes;
     double longest_s;           /* the longest single wait; 0 without nodes */
+    bool has_unfinished;        /* a node still waited at the end, so longest_s is a lower bound */
 } analysis_rejected;
 
 /* Counts the rejected nodes of a run. */
