@@ -56,11 +56,11 @@ static bool failed_reassignments_note(const model_world *w,
     mip6_mn_config node;
     model_settings_mn_config(w->run.settings, &node);
     if (2 * failed.by_admission > failed.all)
-        line(user, "reassignments were ordered, but most were refused: the new agent had reached "
-                   "its limit of bindings (status 130). See home-agents.max-bindings");
+        line(user, "reassignments were ordered, but most attempts were refused: the new agent had "
+                   "reached its limit of bindings (status 130). Raise home-agents.max-bindings");
     else if (2 * failed.by_dad <= failed.all)
-        line(user, "reassignments were ordered, but most failed: the new agent refused the node or "
-                   "did not reply. Table `event` has each refusal and timeout");
+        line(user, "reassignments were ordered, but most attempts failed: the new agent refused "
+                   "the node or did not reply. Table `event` has each refusal and timeout");
     else if (node.return_after_dad)     /* world.c has the note on nodes that give up instead */
         line(user, "reassignments were ordered, but most were refused: the old agent defends the "
                    "address, so duplicate address detection fails at the new one (status 134). "

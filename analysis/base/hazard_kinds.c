@@ -20,7 +20,7 @@ static const analysis_hazard_kind kinds[] = {
     {"clipped-capacity", .beginning = "the policy takes capacities"},
     {"rounded-gaps", .beginning = "packet gaps are rounded"},
     {"dropped-switches", "reassignments were ordered, but lost or delayed",
-     "full queues dropped many switch messages, which hinders reassignments", TRY_PRIORITY},
+     "full queues dropped enough switch messages to hinder reassignments", TRY_PRIORITY},
     {"failed-reassignments", .beginning = "reassignments were ordered"},
     {"false-failover", "an agent declared a working peer",
      "an agent declared a working peer down", TRY_PRIORITY},

@@ -12,7 +12,7 @@ typedef struct analysis_hazard_kind {
     const char *beginning;      /* of the text that models/ records */
     /* The short form, without full stops. Both are NULL if the recorded text has no short form,
      * for example because it names values of its run. Displays count the runs that have a note, so
-     * a finding says "many" or "several" if the note is recorded only above a threshold. */
+     * a finding has a word such as "many" if the note is recorded only above a threshold. */
     const char *finding, *remedy;
 } analysis_hazard_kind;
 

@@ -191,6 +191,8 @@ static const char *row_label_of(const table *t, const analysis_metric_row *m)
     /* Links have queues too, and the short form has no table that shows whose queue this is. */
     if (t->style->brief && strcmp(m->name, "peak_queue_packets") == 0)
         return "peak agent queue, packets";
+    if (!t->style->brief && strcmp(m->name, "moves_failed") == 0)
+        return "reassignments failed";      /* which scripts expect; see put_failed_moves */
     /* Scripts expect these shorter labels. A heading or a remark supplies what they lack. */
     static const char *const released[][2] = {{"settling_time", "settling time"},
                                               {"failure_nodes_hit", "nodes hit by failures"},
@@ -471,7 +473,7 @@ static void put_failed_moves(table *t)
         any = any || analysis_metric(t->results, t->columns[i], "moves_failed").mean > 0;
     if (any)
         g_string_append(t->out, "  (the rate and the outages are those of completed "
-                                "reassignments)\n");
+                                "reassignments;\n  each failed retry counts as a failure)\n");
 }
 
 static void put_abandoned_bindings(table *t)
@@ -651,13 +653,16 @@ static void put_brief_tables(table *whole)
 }
 
 /* Groups the complete runs among `ids`. An interrupted run covers another period, so it must not
- * enter a mean. Returns NULL if the file is damaged. */
+ * enter a mean. Nor must a replication enter twice, as it would if two names mean the same policy.
+ * Returns NULL if the file is damaged. */
 static GPtrArray *complete_groups(analysis_results *r, const char *ids)
 {
     g_autoptr(GArray) run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
     g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
-        "SELECT run_id FROM json_each('[%s]') JOIN run ON run_id = value"
-        " WHERE status = 'complete' ORDER BY key", ids);
+        "SELECT max(run_id) FROM json_each('[%s]') JOIN run ON run_id = value"
+        " WHERE status = 'complete'"
+        " GROUP BY scenario, policy, config_sha256, code_version, seed, replication"
+        " ORDER BY min(key)", ids);
     while (analysis_row(r, s))
         g_array_append_val(run_ids, (int64_t){sqlite3_column_int64(s, 0)});
     return analysis_group_runs(r, (const int64_t *)(void *)run_ids->data, run_ids->len, NULL);

@@ -205,27 +205,6 @@ static gboolean is_same_loss(gconstpointer a, gconstpointer b)
     return compare_losses(a, b) == 0;
 }
 
-/* The mobile node that a packet is about, or UINT32_MAX: in neighbour discovery the owner of the
- * target, otherwise the receiver or the sender. */
-static uint32_t node_about(const model_places *places, const sim_packet *p)
-{
-    mip6_header h;
-    mip6_message m;
-    mip6_drop cause;
-    const uint8_t *bytes = p->bytes + p->head;
-    bool nd = (p->message == MIP6_MSG_NS || p->message == MIP6_MSG_NA) &&
-              mip6_decode(bytes, p->len, p->virtual_bytes, &h, &m, &cause) == 0;
-    if (!nd && mip6_decode_header(bytes, p->len, p->virtual_bytes, &h, &cause) != 0)
-        return UINT32_MAX;
-    const mip6_addr *all[] = {nd ? &m.u.nd.target : NULL, mip6_header_destination(&h), &h.src};
-    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
-        uint32_t node = all[i] ? model_directory_find(places->directory, all[i]) : UINT32_MAX;
-        if (node < places->n_nodes)
-            return node;
-    }
-    return UINT32_MAX;
-}
-
 /* Lost signalling counts if the network lost it, not if a host rejected it. Router advertisements
  * do not count. */
 static void history_lost(void *self, sim_id where, const sim_packet *packet, unsigned cause)
@@ -235,7 +214,8 @@ static void history_lost(void *self, sim_id where, const sim_packet *packet, uns
     loss l = {.where = where, .cause = (uint16_t)cause, .is_signal = flow == SIM_NO_FLOW};
     if (l.is_signal && (cause <= MODEL_CAUSE_FIRST || packet->message == MIP6_MSG_RA))
         return;
-    l.node = l.is_signal ? node_about(h->places, packet) : h->places->net->flows[flow].node;
+    l.node = l.is_signal ? model_mn_hosts_node_about(h->places, packet)
+                         : h->places->net->flows[flow].node;
     l.kind = l.is_signal ? packet->message : model_flows_is_down(h->flows, flow);
     loss *kept = g_hash_table_lookup(h->losses, &l);
     if (!kept) {
