@@ -161,7 +161,8 @@ static void loss_notes(const model_hazards *z, void (*line)(void *user, const ch
     const model_settings *s = z->world->run.settings;
     if (z->outwaited >= FEWEST && 2 * z->outwaited > z->lost)
         line(user, "most lost packets were delayed by over 1 s, and missed a node that had moved "
-                   "or left meanwhile. To avoid that, remove the overload that delays them");
+                   "or left meanwhile. To avoid that, remove the overload or shorten the path that "
+                   "delays them");
     /* A later failure can lose far more packets, which makes the overflow no less serious. */
     const bool overflow_matters = 10 * z->overflowed > z->lost ||
                                   100 * z->overflowed > z->world->net.measured.sent;

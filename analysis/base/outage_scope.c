@@ -9,8 +9,14 @@ const char *analysis_failback_note(analysis_results *r, const char *ids)
     const bool has_outages = analysis_has_table(r, "outage") && analysis_any(r,
         "WITH " ANALYSIS_FAILBACKS " SELECT 1 FROM failbacks CROSS JOIN outage"
         " USING (run_id, failure) WHERE began_ns > failback_ns", ids);
-    return has_outages ? "Outages include those at a VRRP failback, which may be much shorter or "
-                         "longer. To exclude them, set system.preempt = off" : NULL;
+    if (!has_outages)
+        return NULL;
+    /* An isolated master stays a master, so one of two must give up even without preemption. */
+    const bool preempts = analysis_any(r, "SELECT 1 FROM run_param WHERE run_id IN (%s)"
+                                          " AND key = 'system.preempt' AND value = 'on'", ids);
+    return analysis_print("Outages include those at a VRRP failback, which may be much shorter or "
+                          "longer. To exclude them, %s", preempts ? "set system.preempt = off"
+                          : "let the failure last until the end of the run");
 }
 
 const char *analysis_early_outages_note(analysis_results *r, const char *ids)

@@ -131,6 +131,20 @@ static uint32_t failed_back(const model_measure *m, const node_failures *n)
     return failure > n->seen || master != n->master ? failure : 0;
 }
 
+/* A VRRP group may have another master once this failure has ended. If that master has failed or
+ * drained since then, returns that later failure, or 0 if the node has registered after it.
+ * Otherwise returns `failure`. */
+static uint32_t latest_of_group(const struct failures *f, const node_failures *n, uint32_t failure)
+{
+    const failed *x = model_failed(f, failure);
+    for (uint32_t later = f->all->len; x->has_groups && later > failure; later--) {
+        const failed *y = model_failed(f, later);
+        if (y->began_ns > x->ended_ns && failed_for(y, n->agent))
+            return later > n->seen ? later : 0;
+    }
+    return failure;
+}
+
 /* The failure of the node's agent, or of the agent to which it was told to move; otherwise 0. */
 static uint32_t unbound(const model_measure *m, const node_failures *n)
 {
@@ -139,7 +153,7 @@ static uint32_t unbound(const model_measure *m, const node_failures *n)
     if (!failure)
         failure = failed_back(m, n);
     if (failure)
-        return failure;
+        return latest_of_group(f, n, failure);
     failure = not_over(f, n, n->target);
     return failure && model_failed(f, failure)->ended_ns > n->switched_ns ? failure : 0;
 }
