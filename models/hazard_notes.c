@@ -141,14 +141,13 @@ static void late_start_note(const model_hazards *z, void (*line)(void *user, con
                            z->starting_queue >= 2 * z->later_queue;
     if (!starts_late && !has_queue)
         return;
+    /* Displays count the runs of each wording, so a late start has one, with or without a queue. */
     g_autofree char *text = g_strdup_printf(
-        "the start may bias the results: %s%s%s. Set scenario.warm-up = %" G_GINT64_FORMAT
-        " s or more",
+        "the start may bias the results: %s. Set scenario.warm-up = %" G_GINT64_FORMAT " s or more",
         starts_late ? "the measurement begins before the first nodes register, so mean loads "
-                      "include idle time and the loss includes their wait" : "",
-        starts_late && has_queue ? "; " : "",
-        has_queue ? "the longest queue formed while the first nodes were registering, which "
-                    "raises peak queue and delay" : "",
+                      "include idle time, and their wait can raise loss and delay"
+                    : "the longest queue formed while the first nodes were registering, which "
+                      "raises peak queue and delay",
         advised_warm_up_s(z, starts_late ? delay_ns : 0));
     line(user, text);
 }

@@ -374,12 +374,12 @@ static void begin_outage(model_measure *m, uint32_t node, outage *o, uint32_t fa
     count_hit(m->failures, node, failure);
 }
 
-/* Marks a node that has lost its service although no agent has failed. A later failure does not
- * count this node in nodes_bound or nodes_hit. */
+/* Marks a node that lacks service although no agent has failed, also if it has never had any. A
+ * later failure does not count this node in nodes_bound or nodes_hit. */
 static void strand(model_measure *m, uint32_t node)
 {
     node_failures *n = &m->failures->nodes[node];
-    if (!m->nodes[node].has_registered)
+    if (is_rejected_on_arrival(m, node))
         return;
     n->is_stranded = true;
     bind_to(m->failures, n, NO_AGENT);
