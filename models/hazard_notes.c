@@ -145,7 +145,7 @@ static void late_start_note(const model_hazards *z, void (*line)(void *user, con
     g_autofree char *text = g_strdup_printf(
         "the start may bias the results: %s. Set scenario.warm-up = %" G_GINT64_FORMAT " s or more",
         starts_late ? "the measurement begins before the first nodes register, so mean loads "
-                      "include idle time, and their wait can raise loss and delay"
+                      "include idle time, and their wait can raise loss, delay and peak queue"
                     : "the longest queue formed while the first nodes were registering, which "
                       "raises peak queue and delay",
         advised_warm_up_s(z, starts_late ? delay_ns : 0));

@@ -323,7 +323,8 @@ Test(scenario_value, nearest_is_near_or_none)
 
 static void check_examples_of_keys(const sim_key *keys, size_t n)
 {
-    for (const sim_key *key = keys; key < keys + n; key++) {
+    for (size_t k = 0; k < n; k++) {
+        const sim_key *key = &keys[k];
         g_autofree char *expected = sim_value_expected(key);
         g_auto(GStrv) parts = g_strsplit(expected, "`", -1);
         for (guint i = 1; i < g_strv_length(parts); i += 2) {
