@@ -16,7 +16,8 @@ typedef struct analysis_typical {
 /* The runs that take part in the choice, as "1, 2, 5": run_ids, and the comparable runs of other
  * policies, so that selecting policies does not change the replication. g_free. */
 char *analysis_typical_peers(analysis_results *results, const GArray *run_ids);
-/* In a sweep, the points at which the replication should be typical: that of the run, or all. */
+/* Selects the points of a sweep whose losses decide which replication is typical: only the point of
+ * the given run, or all points. */
 typedef enum analysis_typical_scope {
     ANALYSIS_OF_OWN_POINT, ANALYSIS_OF_ALL_POINTS
 } analysis_typical_scope;

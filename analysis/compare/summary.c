@@ -668,7 +668,8 @@ static GPtrArray *complete_groups(analysis_results *r, const char *ids)
     return analysis_group_runs(r, (const int64_t *)(void *)run_ids->data, run_ids->len, NULL);
 }
 
-/* The title, tables and remarks describe the complete runs, unless there are none. */
+/* The summary covers only the complete runs. If no run is complete, it has no tables, and its title
+ * and remarks describe the interrupted runs. */
 static void summarise_text(analysis_results *r, const GPtrArray *all, const analysis_style *style,
                            GString *out)
 {

@@ -346,8 +346,8 @@ static int64_t run_of_replication(analysis_plot *p, guint g, int64_t replication
         analysis_plot_group(p, g)->ids, replication);
 }
 
-/* All points of a sweep show one replication, which is typical of them all, if they have it.
- * Otherwise a difference between replications would look like an effect of the swept key. */
+/* All points of a sweep show the same replication, because a difference between replications would
+ * look like an effect of the swept key. A point that lacks that replication shows another. */
 static analysis_typical replication_to_draw(analysis_plot *p, guint g, const GArray *chosen)
 {
     const GArray *run_ids = analysis_plot_group(p, g)->run_ids;

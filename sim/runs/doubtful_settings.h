@@ -5,5 +5,5 @@
 
 #include "sim/scenario/scenario.h"
 
-/* Adds the notes and warnings to the configuration. One that has errors gets none. */
+/* Adds the notes and warnings to the configuration. Does nothing if that is invalid. */
 void sim_doubtful_settings_note(sim_config *config);
