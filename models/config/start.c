@@ -32,7 +32,8 @@ int64_t model_start_report_lag_ns(const model_settings *s)
 
 int64_t model_start_reported_ns(const model_settings *s)
 {
-    return model_settings_start_ns(s) + s->mobile_nodes->start_window_ns +
+    const model_mobile_nodes_config *nodes = s->mobile_nodes;
+    return model_settings_start_ns(s) + nodes->start_window_ns + nodes->setup_ns +
            3 * (start_tuning(s)->queue_tau_ns + s->home_agents->ra_min_ns);
 }
 
