@@ -201,6 +201,16 @@ registered() {
 matches() { grep "$@" >/dev/null; }
 
 # has FILE REGEX, lacks FILE REGEX: search the text of a file, regardless of where its lines break.
+# Both fail if the file is missing or the pattern is invalid.
 unwrapped() { tr '\n' ' ' <"$1" | tr -s ' '; }
 has() { unwrapped "$1" | matches -E -- "$2" || { echo "no /$2/ in $1:"; head -c 4000 "$1"; return 1; }; }
-lacks() { ! unwrapped "$1" | grep -oE -- "$2"; }
+lacks() {
+    local codes='0 0'
+    unwrapped "$1" | grep -aoE -- "$2" || codes=${PIPESTATUS[*]}
+    case $codes in
+        '0 1') return 0 ;;
+        '0 0') echo "unexpected /$2/ in $1" ;;
+        *) echo "cannot search $1 for /$2/" ;;
+    esac
+    return 1
+}

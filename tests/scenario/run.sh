@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Run the scenario tests. Usage: run.sh BINARY [NAME-PREFIX]; `skip` of lib.sh explains the exit codes 77 and 78.
-# SLOW=only runs just the tests that slow.txt lists, and SLOW=no just the others.
+# SLOW=no runs just the tests that core.txt lists, and SLOW=only just the others.
 set -uo pipefail
 TOP=$(cd "$(dirname "$0")/../.." && pwd)
 export TOP MIP6SIM
@@ -10,6 +10,12 @@ compgen -G "$TOP/tests/scenario/${2:-}*.test" >/dev/null || { echo "there is no 
 part=${SLOW:-all}
 [[ $part =~ ^(all|only|no)$ ]] || { echo "SLOW=$part: expected only or no"; exit 2; }
 unset SLOW          # for tests that call this script
+core=()
+[ "$part" = all ] || mapfile -t core < <(grep '^[^#]' "$TOP/tests/scenario/core.txt")
+for name in "${core[@]}"; do
+    [ -e "$TOP/tests/scenario/$name.test" ] ||
+        { echo "tests/scenario/core.txt: there is no test $name"; exit 2; }
+done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export XDG_DATA_HOME=$work/data   # where mip6sim remembers policies
@@ -43,9 +49,9 @@ in_part() {
     local only=()
     case $part in
         all) cat; return ;;
-        no) only=(--invert-match) ;;
+        only) only=(--invert-match) ;;
     esac
-    grep "${only[@]}" -Ff <(sed -n 's|^[^#].*|/&.test|p' "$TOP/tests/scenario/slow.txt")
+    grep "${only[@]}" -Ff <(printf '/%s.test\n' "${core[@]}")
 }
 # The longest first, since nobody should wait for one at the end: sweep-killed, then the largest. More jobs than
 # processors: some tests wait.
