@@ -158,7 +158,7 @@ static bool put_plan_figure(analysis_page *page, GError **error)
     if (!all)
         return false;
     /* The caption is dropped, since the section on assumptions says what was simulated. */
-    *all->caption = *all->warnings = '\0';
+    *all->caption = '\0';
     g_autofree char *svg = analysis_figure_inline(all, &analysis_figure_plan, NULL, error);
     if (!svg)
         return false;
