@@ -12,6 +12,8 @@ bool analysis_has_constant_conditions(analysis_results *results, int64_t run_id)
 
 /* Does the transient affect these replications ("1, 2") of one policy and sweep point? */
 bool analysis_has_transient(analysis_results *results, const char *ids);
+/* Appends the int64_t identifiers of the replications that it affects to `run_ids`. */
+void analysis_find_transients(analysis_results *results, const char *ids, GArray *run_ids);
 
 /* Returns a note that names the affected policies and sweep points among any runs, or NULL. It
  * begins in lower case. Do not free it. */

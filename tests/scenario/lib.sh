@@ -190,6 +190,28 @@ noted() {
         { echo "no note '$1', but:"; sql 'select text from note'; return 1; }
 }
 
+# stored_note ID [DB], no_stored_note ID [DB]: some run has recorded the note, or none has.
+note_rows() { sql "select count(*) from run_note where id = '$1'" "${2:-}"; }
+stored_note() {
+    [ "$(note_rows "$@")" -gt 0 ] ||
+        { echo "no note $1, but:"; sql 'select distinct id from run_note' "${2:-}"; return 1; }
+}
+no_stored_note() { is_note "$1" && equal "$(note_rows "$@")" 0; }
+
+# shows_note ID [FILE...], shows_no_note ID [FILE...]: the note is printed in these files, or is not. By default they
+# are stdout and stderr of the last `exits` or `run`.
+shows_note() {
+    [ $# -gt 1 ] || set -- "$1" stdout stderr
+    grep -qF "[$1]" "${@:2}" || { echo "no note $1 in:"; cat "${@:2}"; return 1; }
+}
+shows_no_note() {
+    [ $# -gt 1 ] || set -- "$1" stdout stderr
+    is_note "$1" && ! grep -F "[$1]" "${@:2}"
+}
+
+# is_note ID: the catalogue has it, so that a misspelt identifier cannot pass as absent.
+is_note() { grep -qxF "[$1]" "$TOP"/analysis/notes/*.ini || { echo "the catalogue has no note $1"; return 1; }; }
+
 # registered N: so many nodes were registered at the end of each run.
 registered() {
     expect "registered at the end, not $1" "select min(value) = $1 and max(value) = $1 from metric

@@ -1,0 +1,161 @@
+/* See collect.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/notes/collect.h"
+
+#include <string.h>
+
+#include "analysis/notes/checks.h"
+
+/* Strings are interned, so their pointers can be compared. */
+typedef struct noted_run {
+    int64_t id;
+    const char *policy;
+    const char *point;          /* of a sweep, or "" */
+} noted_run;
+
+typedef struct note_collector {
+    analysis_results *results;
+    GHashTable *runs;           /* noted_run by run_id */
+    GHashTable *policy_sizes;   /* number of runs by policy */
+    GPtrArray *notes;
+    GHashTable *runs_of_note;   /* set of noted_run by analysis_note */
+} note_collector;
+
+static void read_noted_runs(note_collector *c, const char *ids)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(c->results, 0,
+        "SELECT run_id, policy, substr(" ANALYSIS_POINT ", 3) FROM run WHERE run_id IN (%s)", ids);
+    while (analysis_row(c->results, s)) {
+        noted_run *run = g_new(noted_run, 1);
+        *run = (noted_run){sqlite3_column_int64(s, 0), analysis_column(s, 1),
+                           analysis_column(s, 2)};
+        g_hash_table_insert(c->runs, &run->id, run);
+        const guint size = GPOINTER_TO_UINT(g_hash_table_lookup(c->policy_sizes, run->policy));
+        g_hash_table_insert(c->policy_sizes, (gpointer)run->policy, GUINT_TO_POINTER(size + 1));
+    }
+}
+
+/* Adds the note of the run in the first column of `row`. Returns NULL if that run is unknown. */
+static analysis_note *collect_note(note_collector *c, sqlite3_stmt *row, const char *id,
+                                   const char *subject, double value)
+{
+    const int64_t run_id = sqlite3_column_int64(row, 0);
+    noted_run *run = g_hash_table_lookup(c->runs, &run_id);
+    if (!run)
+        return NULL;
+    analysis_note *note = analysis_notes_add(c->notes, id, subject, value, run->policy);
+    if (!g_hash_table_contains(c->runs_of_note, note))
+        g_hash_table_insert(c->runs_of_note, note, g_hash_table_new(NULL, NULL));
+    g_hash_table_add(g_hash_table_lookup(c->runs_of_note, note), run);
+    return note;
+}
+
+/* The first columns of `row` are the run, the subject and the value. */
+static analysis_note *collect_row(note_collector *c, sqlite3_stmt *row, const char *id)
+{
+    const bool has_value = sqlite3_column_type(row, 2) != SQLITE_NULL;
+    return collect_note(c, row, id, analysis_column(row, 1),
+                        has_value ? sqlite3_column_double(row, 2) : (double)NAN);
+}
+
+static void collect_recorded(note_collector *c, const char *ids)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(c->results, 0,
+        "SELECT run_id, subject, value, id, detail FROM run_note WHERE run_id IN (%s)"
+        " ORDER BY run_id, rowid", ids);
+    while (analysis_row(c->results, s)) {
+        analysis_note *note = collect_row(c, s, analysis_column(s, 3));
+        if (note && !note->detail)
+            note->detail = analysis_column(s, 4);
+    }
+}
+
+/* Returns run_id and text of the notes that earlier releases stored without an identifier. */
+static sqlite3_stmt *query_older_notes(analysis_results *results, const char *ids)
+{
+    return analysis_query(results, 0,
+        "SELECT run_id, text FROM note WHERE run_id IN (%s) AND text <> ''"
+        " AND run_id NOT IN (SELECT run_id FROM run_note) ORDER BY run_id, rowid", ids);
+}
+
+/* Such texts often differ only in a count, so the first one stands for all of its kind. */
+static void collect_older(note_collector *c, const char *ids)
+{
+    g_autoptr(sqlite3_stmt) s = query_older_notes(c->results, ids);
+    while (analysis_row(c->results, s)) {
+        const char *text = analysis_column(s, 1);
+        const analysis_note_kind *kind = analysis_note_kind_of_older(text);
+        const bool is_recognised = kind->older[0] != NULL;
+        analysis_note *note = collect_note(c, s, kind->id, is_recognised ? NULL : text, NAN);
+        if (note && !note->older_text)
+            note->older_text = text;
+    }
+}
+
+static void collect_derived(note_collector *c, const char *ids)
+{
+    for (const analysis_check *check = analysis_checks; check->id; check++) {
+        g_autofree char *sql = check->query(c->results, ids);
+        if (!sql)
+            continue;
+        g_autoptr(sqlite3_stmt) s = analysis_query(c->results, 0, "%s", sql);
+        while (analysis_row(c->results, s))
+            collect_row(c, s, check->id);
+    }
+}
+
+/* Returns the point of a sweep to which all noted_run of the table belong, or NULL. */
+static const char *common_point(GHashTable *runs)
+{
+    const char *point = NULL;
+    GHashTableIter iterator;
+    gpointer value;
+    g_hash_table_iter_init(&iterator, runs);
+    while (g_hash_table_iter_next(&iterator, NULL, &value)) {
+        const noted_run *run = value;
+        if (point && point != run->point)
+            return NULL;
+        point = run->point;
+    }
+    return point && *point ? point : NULL;
+}
+
+static void set_scope_of_note(const note_collector *c, analysis_note *note, bool spans_points)
+{
+    GHashTable *runs = g_hash_table_lookup(c->runs_of_note, note);
+    note->runs = g_hash_table_size(runs);
+    ANALYSIS_EACH(const char, policy, note->policies)
+        note->of_runs += GPOINTER_TO_UINT(g_hash_table_lookup(c->policy_sizes, policy));
+    if (note->policies->len == g_hash_table_size(c->policy_sizes))
+        g_ptr_array_set_size(note->policies, 0);
+    if (spans_points)
+        note->where = common_point(runs);
+}
+
+GPtrArray *analysis_notes_collect(analysis_results *results, const char *ids)
+{
+    g_autoptr(GHashTable) runs = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, g_free);
+    g_autoptr(GHashTable) policy_sizes = g_hash_table_new(NULL, NULL);
+    g_autoptr(GHashTable) runs_of_note = g_hash_table_new_full(NULL, NULL, NULL,
+                                                               (GDestroyNotify)g_hash_table_unref);
+    note_collector c = {results, runs, policy_sizes, analysis_notes_new(), runs_of_note};
+    read_noted_runs(&c, ids);
+    collect_recorded(&c, ids);
+    collect_older(&c, ids);
+    collect_derived(&c, ids);
+    const bool spans_points = !common_point(runs);
+    ANALYSIS_EACH(analysis_note, note, c.notes)
+        set_scope_of_note(&c, note, spans_points);
+    return c.notes;
+}
+
+bool analysis_has_recorded_note(analysis_results *results, const char *ids, const char *id)
+{
+    if (analysis_any(results, "SELECT 1 FROM run_note WHERE run_id IN (%s) AND id = '%s'", ids, id))
+        return true;
+    g_autoptr(sqlite3_stmt) s = query_older_notes(results, ids);
+    while (analysis_row(results, s))
+        if (strcmp(analysis_note_kind_of_older(analysis_column(s, 1))->id, id) == 0)
+            return true;
+    return false;
+}
