@@ -147,6 +147,8 @@ static void put_fitted_sessions(const fitted_text *t)
     sim_put_key(out, "session-length", sim_fit_time_text(demand->length_s), demand->length_from);
     if (t->approximations.steady_start)
         sim_put_key(out, "steady-start", "on", "start with sessions placed as in the steady state");
+    sim_put_key(out, "setup-time", "500 ms", "a session registers before it sends");
+    sim_put_key(out, "refresh-phase", "random", "sessions do not refresh their bindings in phase");
     sim_put_key(out, "discovery", "direct", "anchors have no anycast address");
     sim_put_key(out, "failure-detection", "5 s", "ASSUMED: by heartbeats");
 }
