@@ -302,7 +302,7 @@ void sim_samples_check(sim_throughputs *all, const sim_fit_request *request,
         if (series->is_counter)
             differentiate_counter(series);
         else
-            sim_samples_to_rates(series, event_s);
+            sim_samples_to_rates(series, event_s, request->repeats);
         store_checked_samples(all, series, request->outliers);
         g_clear_pointer(&series->pending, g_array_unref);
     }

@@ -106,17 +106,53 @@ static bool has_many_gaps(const sim_throughput *series)
     return n >= SIM_ENOUGH_SAMPLES && 6 * gaps > n;
 }
 
-void sim_samples_to_rates(sim_throughput *series, double event_s)
+/* Returns the factor that turns the value of an event into the volume of all rows with its time. */
+static double rows_of_event(const sim_throughput *series, const sim_sample *event)
+{
+    return sim_series_has_doubt(series, SIM_DOUBT_COPIED_ROWS) ? 1 : fabs(event->interval_s);
+}
+
+/* Sums the events of each second. Each sum keeps the time of its first event. If an earlier block
+ * began the second, the sample has the rate of the whole second, and stands for its own part. */
+static void sum_events_in_bins(sim_throughput *series)
+{
+    sim_sample *s = sim_series_pending(series);
+    guint n = 0;
+    for (guint i = 0, end; i < series->pending->len; i = end) {
+        const double bin_s = floor(s[i].time_s);
+        double bytes = 0;
+        for (end = i; end < series->pending->len && s[end].time_s < bin_s + 1; end++)
+            bytes += s[end].value * rows_of_event(series, &s[end]);
+        series->latest_s = fmax(series->latest_s, s[end - 1].time_s);
+        series->bin_bytes = bytes + (bin_s == series->bin_s ? series->bin_bytes : 0);
+        series->bin_s = bin_s;
+        s[n++] = (sim_sample){s[i].time_s, 8 * series->bin_bytes, s[i].line,
+                              bytes > 0 ? (float)(bytes / series->bin_bytes) : 1};
+    }
+    g_array_set_size(series->pending, n);
+    series->step_s = 1;
+    series->is_binned = true;
+}
+
+void sim_samples_to_rates(sim_throughput *series, double event_s, sim_repeats repeats)
 {
     const bool has_events = event_s > 0;
     const bool is_volume = series->dimension == SIM_DIMENSION_VOLUME;
-    if (is_volume && (has_events || series->is_irregular || has_irregular_times(series))) {
+    /* The gap between two packets of a burst shows the speed of a link, and not the demand. Such
+     * gaps can be regular, so rows that the user has called parts of the traffic are events too. */
+    const bool is_dense = series->step_s < 0.5;
+    if (is_volume && (has_events || series->is_irregular || has_irregular_times(series) ||
+                      (is_dense && repeats == SIM_REPEATS_ADD))) {
         series->is_irregular = true;
         /* The events of one name among many are rare, but each still belongs to its own hour. */
         series->step_s = has_events ? fmin(series->step_s, event_s) : series->step_s;
         sim_series_doubt(series, SIM_DOUBT_IRREGULAR);
     } else if (series->has_labels && has_many_gaps(series)) {
         sim_series_doubt(series, SIM_DOUBT_PATCHY);
+    }
+    if (series->is_binned || (series->is_irregular && is_dense)) {
+        sum_events_in_bins(series);
+        return;
     }
     const bool is_archive = has_finer_part(series);
     for (guint i = 0; i < series->pending->len; i++) {

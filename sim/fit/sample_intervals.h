@@ -12,6 +12,6 @@ double sim_samples_median_gap(const sim_throughput *series);
  * each row may stand for a whole step; otherwise it stands for an hour at most. */
 double sim_samples_longest_event(const sim_throughput *longest);
 /* Converts volumes to bit/s, and gives each sample its interval. In an event log, volumes with the
- * same timestamp are added. event_s: if the file is such a log, the longest time for which one row
- * can stand; otherwise 0. */
-void sim_samples_to_rates(sim_throughput *series, double event_s);
+ * same timestamp are added, and so are those of each second if the log has several per second.
+ * event_s: if the file is such a log, the longest time for which one row can stand; otherwise 0. */
+void sim_samples_to_rates(sim_throughput *series, double event_s, sim_repeats repeats);

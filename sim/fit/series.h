@@ -107,6 +107,8 @@ typedef struct sim_throughput {
     double intervals_s;         /* the sum of the times for which its samples stand */
     double lowest_bps, highest_bps, level_bps;  /* of all samples but spikes; level: their mean */
     bool is_negative, is_counter, is_irregular;
+    bool is_binned;             /* Its events are so dense that they are summed by the second. */
+    double bin_s, bin_bytes;    /* the last of these bins, which the next block may continue */
     bool exceeds_32_bits;       /* A volume was above 2^32 bytes. */
     double conflict_bps;        /* the highest sum of different values for one time */
     uint32_t conflict_line;

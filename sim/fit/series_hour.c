@@ -54,9 +54,10 @@ sim_period_rate sim_series_in_period(const sim_throughputs *all, const sim_throu
         rate.mean_bps *= share_present(all, series, (double)first * SIM_QUARTER_S);
     } else if (rate.quarters > 0) {
         /* Between events there is no traffic, so the series has no gaps. */
-        const double length_s = fmax(period.length_s, series->step_s);
-        rate = (sim_period_rate){rate.mean_bps * rate.covered_s / length_s, rate.highest_bps,
-                                 length_s, 4};
+        const double length_s = series->is_binned && period.length_s > 0
+            ? period.length_s : fmax(period.length_s, series->step_s);
+        const double mean_bps = rate.mean_bps * rate.covered_s / length_s;
+        rate = (sim_period_rate){mean_bps, fmax(rate.highest_bps, mean_bps), length_s, 4};
     }
     return rate;
 }
