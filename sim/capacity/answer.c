@@ -284,7 +284,7 @@ static const capacity_answer *tightest_year(const GPtrArray *years, guint policy
     ANALYSIS_EACH(const capacity_answer, a, years) {
         const capacity_policy *p = capacity_decisive_search(a, policy);
         const guint index = capacity_limit(a->question, p)->index;
-        const double load = capacity_tightest(capacity_busiest(p, index)).load;
+        const double load = capacity_tightest(capacity_fullest(p, index)).load;
         if (p->stated.found && load > most) {
             most = load;
             tightest = a;
@@ -299,8 +299,7 @@ static void put_limit_sentence(const GPtrArray *years, guint policy, GString *ou
     const capacity_answer *a = tightest_year(years, policy);
     const capacity_question *q = a->question;
     const capacity_policy *p = capacity_decisive_search(a, policy);
-    const capacity_try *at = p->stated.found ? capacity_limit(q, p) : capacity_nearest(p);
-    const capacity_try *t = capacity_busiest(p, at->index);
+    const capacity_try *t = capacity_quoted(q, p);
     const double load = capacity_mean(t, "busiest_load");
     if (p->stated.found) {
         g_string_append(out, " Limit: ");

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/omitted.h"
+#include "analysis/base/transient.h"
 #include "sim/capacity/values.h"
 
 #define UNEXCUSED_LOSS "unexcused loss"     /* without that of sessions which may be rejected */
@@ -205,6 +206,8 @@ void capacity_add_runs(const capacity_policy *p, analysis_results *results, capa
         capacity_read_run(results, t, run_ids[i]);
         derive_health_values(p, t);
     }
+    g_autofree char *ids = analysis_ids(t->run_ids);
+    t->has_transient = analysis_has_transient(results, ids);
     t->postponed_loss = postponed_loss_of(t);
     t->censored_metric = censored_metric_of(p, results, t);
     if (t->postponed_loss > 0 && !tolerates_full_queues(p, t->postponed_loss))

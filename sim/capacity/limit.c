@@ -61,26 +61,42 @@ capacity_use capacity_tightest(const capacity_try *t)
     return tightest;
 }
 
+static bool is_of_agents(capacity_resource resource)
+{
+    return resource == CAPACITY_BITS || resource == CAPACITY_PACKETS;
+}
+
 /* A requirement on the load of agents may decide while another resource is fuller. */
 capacity_use capacity_deciding_resource(const capacity_question *q, const capacity_policy *p)
 {
     static const double FULL = 0.95, SAME = 0.02;
     const capacity_try *limit = capacity_limit(q, p), *beyond = capacity_deciding(q, p);
     const capacity_try *busiest = capacity_busiest(p, limit->index);
+    const capacity_try *fullest = capacity_fullest(p, limit->index);
     if (beyond == limit)
-        return capacity_tightest(busiest);
+        return capacity_tightest(fullest);
     if (capacity_fails_only_in_outage(beyond))
         return (capacity_use){0};
     const analysis_requirement *unmet = capacity_first_unmet(p, beyond);
     const capacity_use there = capacity_tightest(beyond);
     if (!beyond->fault && unmet && capacity_is_about(unmet, CAPACITY_LOAD_METRICS))
         return use_of(busiest, CAPACITY_BITS);
-    const bool loads_agents = there.resource == CAPACITY_BITS || there.resource == CAPACITY_PACKETS;
-    const capacity_use here = use_of(loads_agents ? busiest : limit, there.resource);
+    const bool loads_agents = is_of_agents(there.resource);
+    const capacity_use here = use_of(loads_agents ? busiest : fullest, there.resource);
     const bool is_fuller = loads_agents ? beyond->network->load > limit->network->load * (1 + 1e-6)
                                         : there.load > here.load + SAME;
     const bool is_full = there.load >= FULL && !p->sizes_buffers;
     return there.resource && (is_fuller || is_full) ? here : (capacity_use){0};
+}
+
+const capacity_try *capacity_quoted(const capacity_question *q, const capacity_policy *p)
+{
+    if (!p->stated.found)
+        return capacity_busiest(p, capacity_nearest(p)->index);
+    const capacity_resource resource = capacity_deciding_resource(q, p).resource;
+    const guint index = capacity_limit(q, p)->index;
+    return resource && !is_of_agents(resource) ? capacity_fullest(p, index)
+                                               : capacity_busiest(p, index);
 }
 
 bool capacity_is_due_to_policy(const capacity_policy *p, const capacity_try *t)
@@ -97,19 +113,4 @@ bool capacity_is_due_to_policy(const capacity_policy *p, const capacity_try *t)
 double capacity_limit_load(const capacity_question *q, const capacity_policy *p)
 {
     return p->stated.found ? capacity_limit(q, p)->network->load : NAN;
-}
-
-bool capacity_has_drifting_queues(analysis_results *results, const capacity_try *t)
-{
-    enum { FEWEST = 5 };
-    g_autofree char *ids = analysis_ids(t->run_ids);
-    double warm_up_s = analysis_warm_up_s(results, g_array_index(t->run_ids, int64_t, 0));
-    return t->run_ids->len >= FEWEST && analysis_number(results,
-        "WITH x AS (SELECT run_id, queue_bytes AS q, 2 * t_ns > %.0f + max(t_ns) OVER () AS late"
-        "  FROM ha_sample WHERE run_id IN (%s) AND t_ns > %.0f),"
-        " y AS (SELECT avg(CASE WHEN late THEN q ELSE -q END) AS d, avg(q) AS level FROM x"
-        "  GROUP BY run_id), z AS (SELECT count(*) AS n, avg(d) AS d, avg(d * d) AS dd,"
-        "  avg(level) AS level FROM y)"
-        " SELECT abs(d) > level / 8 AND d * d * n > 16 * (dd - d * d) FROM z",
-        1e9 * warm_up_s, ids, 1e9 * warm_up_s) > 0;
 }

@@ -26,9 +26,11 @@ capacity_use capacity_tightest(const capacity_try *t);
  * if the value beyond the limit fails although it has as much room. */
 capacity_use capacity_deciding_resource(const capacity_question *question,
                                         const capacity_policy *policy);
+/* The try that an answer describes: at the limit, the failure that loads the deciding resource
+ * most; without a limit, the one that loads an agent most with the nearest value. */
+const capacity_try *capacity_quoted(const capacity_question *question,
+                                    const capacity_policy *policy);
 /* Does a try fail although its agents have room in all, because the policy loads them unevenly? */
 bool capacity_is_due_to_policy(const capacity_policy *policy, const capacity_try *t);
 /* Offered load of all agents in service at the policy's limit; NAN if there is none. */
 double capacity_limit_load(const capacity_question *question, const capacity_policy *policy);
-/* Did queues grow or shrink after the warm-up by more than chance explains? */
-bool capacity_has_drifting_queues(analysis_results *results, const capacity_try *t);

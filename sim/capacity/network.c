@@ -213,8 +213,8 @@ capacity_network *capacity_network_new(const sim_config *config)
         n->herds = model_herding_of(s) >= (s->sites ? MODEL_HERDS_WITH_SITES : MODEL_HERDS);
         n->has_sessions = s->mobile_nodes->session_ns > 0;
         n->has_trace = follows_trace(config);
-        n->started_s = (double)(model_settings_start_ns(s) +
-                                s->mobile_nodes->start_window_ns) / 1e9;
+        n->started_s = (double)(model_settings_start_ns(s) + s->mobile_nodes->start_window_ns +
+                                s->mobile_nodes->setup_ns) / 1e9;
         n->warm_up_s = (double)s->scenario->warm_up_ns / 1e9;
         n->end_s = (double)s->scenario->duration_ns / 1e9;
     }

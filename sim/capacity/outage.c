@@ -155,11 +155,12 @@ static capacity_crash times_of_crash(const model_settings *s)
 {
     static const int64_t REGISTERING_NS = 3 * SIM_SECOND_NS, STALE_ANYCAST_NS = 45 * SIM_SECOND_NS;
     const model_mobile_nodes_config *c = s->mobile_nodes;
-    const int64_t lifetime_ns = MIN(c->lifetime_ns, s->home_agents->max_lifetime_ns);
-    const int64_t started_ns = model_settings_start_ns(s) + c->start_window_ns + REGISTERING_NS;
+    const int64_t started_ns = model_settings_start_ns(s) + c->start_window_ns +
+                               MAX(REGISTERING_NS, c->setup_ns);
     const bool awaits_reports = c->steady_start || s->policy_class->policy->advertises_load;
     const int64_t settled_ns = MAX(started_ns, awaits_reports ? model_start_reported_ns(s) : 0);
-    const int64_t by_timers_ns = lifetime_ns / 1000000 * c->refresh_ppm + 2 * c->max_timeout_ns +
+    const int64_t by_timers_ns = model_settings_refresh_ns(s, c->lifetime_ns) +
+                                 2 * c->max_timeout_ns +
                                  (c->discovery == MODEL_DISCOVERY_ANYCAST ? STALE_ANYCAST_NS : 0);
     const bool is_told = c->failure_detection_ns > 0 || s->system->kind != MODEL_SYSTEM_NONE;
     capacity_crash crash = {

@@ -7,10 +7,21 @@
 
 #include "sim/capacity/values.h"
 
+/* The utilisation of the tightest resource: an agent, a link or the session limits. */
+static double tightest_load(const capacity_try *t)
+{
+    return fmax(capacity_mean(t, CAPACITY_HIGHEST_LOAD), capacity_mean(t, CAPACITY_SESSION_LOAD));
+}
+
+static bool is_limited_by_agents(const capacity_try *t)
+{
+    return tightest_load(t) <= capacity_mean(t, "busiest_load");
+}
+
 /* Small differences in the required metrics are noise, such as that of handover losses. The load on
- * the remaining agents then shows better which failure costs more: that of all of them for a
- * planned outage, and that of the busiest after a crash. Beyond the limit, the answer quotes the
- * result as the worst one, so every difference counts. */
+ * the tightest resource then shows better which failure costs more. If that is the agents, the load
+ * of all of them counts for a planned outage, and that of the busiest after a crash. Beyond the
+ * limit, the answer quotes the result as the worst one, so every difference counts. */
 static bool costs_more(const capacity_try *a, const capacity_try *b)
 {
     static const double NOISE = 0.2;        /* as a share of the limit */
@@ -21,10 +32,10 @@ static bool costs_more(const capacity_try *a, const capacity_try *b)
     const double noise = fmax(a->alone.miss, b->alone.miss) > 1 ? 0 : NOISE;
     if (fabs(a->alone.miss - b->alone.miss) > noise)
         return a->alone.miss > b->alone.miss;
-    const double busier = capacity_mean(a, "busiest_load") - capacity_mean(b, "busiest_load");
-    if (!a->recovery && fabs(a->network->load - b->network->load) > 1e-9)
+    if (!a->recovery && fabs(a->network->load - b->network->load) > 1e-9 &&
+        is_limited_by_agents(a) && is_limited_by_agents(b))
         return a->network->load > b->network->load;
-    return busier > 0;
+    return tightest_load(a) > tightest_load(b);
 }
 
 capacity_try *capacity_costliest(const capacity_policy *p, guint index)
@@ -50,6 +61,15 @@ const capacity_try *capacity_busiest(const capacity_policy *p, guint index)
             capacity_mean(t, "busiest_load") > capacity_mean(busiest, "busiest_load"))
             busiest = t;
     return busiest;
+}
+
+const capacity_try *capacity_fullest(const capacity_policy *p, guint index)
+{
+    const capacity_try *fullest = capacity_costliest(p, index);
+    ANALYSIS_EACH(const capacity_try, t, p->tries)
+        if (t->index == index && tightest_load(t) > tightest_load(fullest))
+            fullest = t;
+    return fullest;
 }
 
 guint capacity_n_failures(const capacity_policy *p, guint index)

@@ -12,6 +12,8 @@ capacity_try *capacity_costliest(const capacity_policy *policy, guint index);
 capacity_try *capacity_find(const capacity_policy *policy, guint index);
 /* The try of this value whose failure leaves the least headroom at an agent, or NULL. */
 const capacity_try *capacity_busiest(const capacity_policy *policy, guint index);
+/* The same for the tightest resource, which may also be a link or the session limits. */
+const capacity_try *capacity_fullest(const capacity_policy *policy, guint index);
 /* Number of failures that a value must withstand; 0 if it was not tried. */
 guint capacity_n_failures(const capacity_policy *policy, guint index);
 /* Has this search left out some of these failures? See select.h. */

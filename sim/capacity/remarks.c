@@ -71,7 +71,9 @@ const char *capacity_bias_text(const capacity_question *q, const capacity_policy
     for (size_t i = 0; i < G_N_ELEMENTS(notes); i++)
         if (notes[i])
             return notes[i];
-    return NULL;
+    return limit->has_transient || beyond->has_transient
+        ? "queues outlasted the warm-up. Lengthen scenario.warm-up until the answer no longer "
+          "changes" : NULL;
 }
 
 /* "8 s", "12 min". */
@@ -88,7 +90,6 @@ typedef struct remark_list {
     GHashTable *earlier;        /* the formats of the remarks on earlier years and searches */
     GHashTable *current;        /* those of the search that is being described */
     const capacity_answer *year;
-    analysis_results *results;
 } remark_list;
 
 /* Adds a remark, unless one of the same format was made before. Returns whether it did. */
@@ -223,9 +224,6 @@ static void warn_of_doubts(remark_list *list, const capacity_policy *p, const ca
     if (t->is_unsettled)
         add_remark(list, "The answer may still depend on the size of the sample, which understates "
                    "what the agents can carry: --no-sample decides.");
-    if (!t->recovery && capacity_has_drifting_queues(list->results, t))
-        add_remark(list, "Queues had not reached steady state: a longer scenario.warm-up or "
-                   "duration may change this.");
     if (!n->has_trace && n->started_s > n->warm_up_s + 0.05 * (n->end_s - n->warm_up_s))
         add_remark(list, "Nodes are still starting until %g s, after the warm-up: a longer "
                    "scenario.warm-up may change this.", n->started_s);
@@ -323,18 +321,17 @@ static void remark_on_withstood_crash(remark_list *list, const GPtrArray *years,
             continue;
         list->year = years->pdata[year];
         const capacity_question *q = list->year->question;
-        const capacity_try *t = capacity_busiest(p, capacity_limit(q, p)->index);
-        add_remark(list, "With %s", aftermath_text(q, p, t));
+        add_remark(list, "With %s", aftermath_text(q, p, capacity_quoted(q, p)));
         return;
     }
 }
 
-GPtrArray *capacity_remarks(const GPtrArray *years, guint policy, analysis_results *results)
+GPtrArray *capacity_remarks(const GPtrArray *years, guint policy)
 {
     g_autoptr(GHashTable) earlier = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) current = g_hash_table_new(g_str_hash, g_str_equal);
     remark_list list = {.lines = g_ptr_array_new_with_free_func(g_free), .earlier = earlier,
-                        .current = current, .results = results};
+                        .current = current};
     remark_on_withstood_crash(&list, years, policy);
     g_hash_table_remove_all(current);
     ANALYSIS_EACH(const capacity_answer, a, years) {

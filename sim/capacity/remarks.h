@@ -7,7 +7,7 @@
 #include "sim/capacity/tries.h"
 
 /* The remarks on a policy. With growth, each kind of remark is made for one year only. */
-GPtrArray *capacity_remarks(const GPtrArray *years, guint policy, analysis_results *results);
+GPtrArray *capacity_remarks(const GPtrArray *years, guint policy);
 /* Remarks for all policies: on requirements that may not measure what the user means, and on a
  * crash that could not be simulated. */
 GPtrArray *capacity_general_remarks(const GPtrArray *years);

@@ -85,7 +85,7 @@ static bool is_withstood(const capacity_policy *rough, const capacity_try *worst
     ANALYSIS_EACH(const capacity_try, u, rough->tries)
         if (u->index == t->index && strcmp(u->failure->name, t->failure->name) == 0)
             return u != worst && u->alone.holds && u->network->load <= worst->network->load &&
-                   !(u->recovery && capacity_largest(u, "busiest_load") > WITH_ROOM);
+                   !(u->recovery && capacity_largest(u, CAPACITY_HIGHEST_LOAD) > WITH_ROOM);
     return false;
 }
 

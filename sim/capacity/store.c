@@ -51,7 +51,7 @@ static GArray *plan_texts_of(const GPtrArray *years, analysis_results *results)
     for (guint i = 0; i < last->policies->len; i++) {
         g_autofree char *summary = capacity_summary(years, i);
         add_text(texts, "answer", summary);
-        add_texts(texts, "detail", capacity_remarks(years, i, results));
+        add_texts(texts, "detail", capacity_remarks(years, i));
     }
     add_texts(texts, "warning", capacity_general_remarks(years));
     if (headroom)

@@ -72,6 +72,7 @@ typedef struct capacity_try {
     double postponed_loss;      /* least loss in the long run if queues still grow; otherwise 0 */
     const char *censored_metric;        /* borrowed: it is only a lower bound; or NULL */
     capacity_caveat caveat;
+    bool has_transient;         /* queues from the start outlasted the warm-up: see transient.h */
     char *unreliable;           /* the runs' note that doubts an approximation, or NULL */
     bool is_unsettled;          /* see capacity_policy */
     capacity_fault fault;       /* the first check of health.h that it fails */

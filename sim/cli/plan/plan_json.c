@@ -90,21 +90,15 @@ static void put_json_losses(const capacity_question *q, const capacity_policy *p
     analysis_json_close(out, "}");
 }
 
-/* The try that the answer of a search describes. */
-static const capacity_try *described_try(const capacity_question *q, const capacity_policy *p)
-{
-    const capacity_try *t = p->stated.found ? capacity_limit(q, p) : capacity_nearest(p);
-    return capacity_busiest(p, t->index);
-}
-
 /* The members that a planned outage and a crash have in common. */
 static void put_json_search(const capacity_question *q, const capacity_policy *p, GString *out)
 {
     g_autoptr(GPtrArray) tried = capacity_tried(p);
     g_autofree char *bottleneck = p->stated.found ? NULL : capacity_bottleneck(p);
+    const capacity_try *busiest = capacity_busiest(p, capacity_quoted(q, p)->index);
     put_json_range(q, &p->stated, out);
     analysis_json_number(out, "load_at_limit", capacity_limit_load(q, p));
-    analysis_json_number(out, "busiest_load", capacity_mean(described_try(q, p), "busiest_load"));
+    analysis_json_number(out, "busiest_load", capacity_mean(busiest, "busiest_load"));
     analysis_json_text(out, "limit", capacity_limit_word(q, p));
     if (capacity_bias_text(q, p))
         analysis_json_text(out, "warning", capacity_bias_text(q, p));
@@ -132,7 +126,7 @@ static void put_json_crash(const capacity_answer *a, guint search, GString *out)
         put_json_search(a->question, p, out);
     else
         put_json_range(a->question, &(capacity_range){0}, out);
-    put_json_aftermath(p ? described_try(a->question, p) : NULL, out);
+    put_json_aftermath(p ? capacity_quoted(a->question, p) : NULL, out);
     analysis_json_bool(out, "policy_is_cause", p && !p->stated.found &&
                                                capacity_is_due_to_policy(p, capacity_nearest(p)));
     if (first && !first->stated.holds) {

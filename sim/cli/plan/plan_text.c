@@ -23,13 +23,13 @@ static void put_wrapped_lines(int indent, GPtrArray *lines, GString *out)
     g_ptr_array_unref(lines);
 }
 
-static void put_answers(const GPtrArray *years, analysis_results *results, GString *out)
+static void put_answers(const GPtrArray *years, GString *out)
 {
     const capacity_answer *first = years->pdata[0];
     for (guint i = 0; i < first->policies->len; i++) {
         g_autofree char *summary = capacity_summary(years, i);
         sim_cli_add_words(out, 0, 0, summary);
-        put_wrapped_lines(2, capacity_remarks(years, i, results), out);
+        put_wrapped_lines(2, capacity_remarks(years, i), out);
     }
     put_wrapped_lines(0, capacity_general_remarks(years), out);
 }
@@ -228,7 +228,7 @@ static void put_plan_details(const capacity_study *s, analysis_results *results,
 void sim_planner_text(const capacity_study *s, analysis_results *results, bool details,
                       GString *out)
 {
-    put_answers(s->years, results, out);
+    put_answers(s->years, out);
     put_values_tried(s, results, out);
     if (strstr(out->str, "probably"))
         g_string_append(out, "`probably`: more replications could change this.\n");
