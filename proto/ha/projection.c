@@ -10,6 +10,7 @@
  * SPDX-License-Identifier: BSD-2-Clause */
 
 #include "ha_internal.h"
+#include "policy/leaving.h"
 
 /* The number of nodes is assumed to change linearly between two reports. */
 void mip6_ha_projection_reported(mip6_ha *ha, uint32_t peer, const mip6_peer *before)
@@ -62,9 +63,7 @@ static uint64_t own_projected_nodes(const mip6_ha *ha, const mip6_view *view)
 {
     uint64_t nodes = view->registering ? mip6_view_nodes(view, MIP6_SELF)
                                        : mip6_ha_reportable_nodes(ha) * MIP6_ONE_NODE;
-    uint64_t leaving = 0;
-    for (uint32_t i = 0; i < view->n_peers; i++)
-        leaving += view->peers[i].unanswered * MIP6_ONE_NODE;
+    uint64_t leaving = mip6_leaving_nodes(view) * MIP6_ONE_NODE;
     return nodes > leaving ? nodes - leaving : 0;
 }
 
