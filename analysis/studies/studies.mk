@@ -1,5 +1,11 @@
 # The targets of the studies; the Makefile includes this file.
 
+# The verdict on the draft's algorithm: results/draft/draft.md and draft.svg. QUICK=1 has fewer replications.
+.PHONY: draft-study
+draft-study: deps
+	$(Q)$(MAKE) --no-print-directory all
+	$(Q)analysis/studies/draft.sh $(BINARY) results/draft $(if $(QUICK),quick,full)
+
 # The draft's claim, answered: results/paper/report.html. QUICK=1 runs a part of it, in minutes;
 # what is there of either is not run again.
 .PHONY: paper

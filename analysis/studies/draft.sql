@@ -1,0 +1,63 @@
+-- The tables of draft.sh, in Markdown, and the data of draft.gp, in the file `curves`.
+-- SPDX-License-Identifier: GPL-3.0-or-later
+
+CREATE TABLE variant(rank INTEGER, reading TEXT, policy TEXT, name TEXT);
+INSERT INTO variant VALUES
+    (1, 'repaired', 'static-dhaad', 'static DHAAD'),
+    (2, 'timer-dad', 'hybrid:literal', 'timer reading'),
+    (3, 'update-dad', 'hybrid:literal', 'update reading'),
+    (4, 'timer', 'hybrid:literal', 'timer reading, no DAD'),
+    (5, 'update', 'hybrid:literal', 'update reading, no DAD'),
+    (6, 'repaired', 'hybrid:safe', '`hybrid:safe`'),
+    (7, 'repaired', 'hybrid:tuned', '`hybrid:tuned`');
+
+-- `factor` converts a metric to the unit of its heading.
+CREATE TABLE shown(place INTEGER, metric TEXT, heading TEXT, factor REAL, format TEXT);
+INSERT INTO shown VALUES
+    (1, 'loss_ratio', 'loss, %', 100, '%.2f'),
+    (2, 'delay_mean', 'mean delay, ms', 1000, '%.0f'),
+    (3, 'delay_p99', 'p99 delay, ms', 1000, '%.0f'),
+    (4, 'moves_per_mn_hour', 'reassignments per node-hour', 1, '%.1f'),
+    (5, 'signalling_bytes_per_mn_hour', 'signalling, kB per node-hour', 0.001, '%.0f');
+
+CREATE VIEW result AS
+    SELECT trial.rowid AS tried, network, load, rank, name, place, metric,
+           mean * factor AS mean, low * factor AS low, high * factor AS high,
+           iif(mean IS NULL, 'n/a', printf(format, mean * factor))
+               || CASE verdict WHEN 'better' THEN ' ✓' WHEN 'worse' THEN ' ✗' ELSE '' END AS text
+    FROM trial JOIN cell USING (trial) JOIN variant USING (reading, policy) JOIN shown USING (metric);
+
+.print 'At 80 % load:'
+.print
+SELECT '| algorithm | ' || group_concat(heading, ' | ') || ' |' FROM shown;
+SELECT '|---|' || group_concat('---:|', '') FROM shown;
+SELECT '| ' || name || ' | ' || group_concat(text, ' | ') || ' |'
+FROM (SELECT * FROM result WHERE network = 'unchanged' AND load = 80 ORDER BY rank, place)
+GROUP BY rank ORDER BY rank;
+
+CREATE VIEW curve AS SELECT * FROM result
+    WHERE network = 'unchanged' AND metric = 'loss_ratio' AND rank NOT IN (2, 3) ORDER BY rank, load;
+
+.print
+.print 'Loss in percent, by load:'
+.print
+SELECT '| algorithm | ' || group_concat(load || ' %', ' | ') || ' |' FROM curve WHERE rank = 1;
+SELECT '|---|' || group_concat('---:|', '') FROM curve WHERE rank = 1;
+SELECT '| ' || name || ' | ' || group_concat(text, ' | ') || ' |' FROM curve GROUP BY rank ORDER BY rank;
+
+CREATE VIEW varied AS SELECT * FROM result
+    WHERE metric = 'loss_ratio' AND load IN (80, 100) AND rank IN (1, 5, 6, 7) ORDER BY rank;
+
+.print
+.print 'Loss in percent, by network, at 80 / 100 % load:'
+.print
+SELECT '| network | ' || group_concat(name, ' | ') || ' |' FROM varied WHERE network = 'unchanged' AND load = 80;
+.print '|---|---:|---:|---:|---:|'
+SELECT '| ' || network || ' | ' || group_concat(text, ' | ') || ' |'
+FROM (SELECT network, a.tried, a.text || ' / ' || b.text AS text
+      FROM varied a JOIN varied b USING (network, rank) WHERE a.load = 80 AND b.load = 100 ORDER BY network, rank)
+GROUP BY network ORDER BY min(tried);
+
+.separator ' '
+.once curves
+SELECT rank, load, mean, coalesce(low, mean), coalesce(high, mean) FROM curve;
