@@ -5,10 +5,8 @@
 #include <dlfcn.h>
 #include <elf.h>
 #include <link.h>
-#include <signal.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "analysis/base/each.h"
 #include "analysis/base/results.h"
@@ -306,43 +304,4 @@ void sim_policy_files_load(char *const *policies)
             load_streams();
         g_free(sim_policy_choice(*policies, NULL));
     }
-}
-
-static const int fatal[] = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT};
-static struct sigaction former[G_N_ELEMENTS(fatal)];
-static const char *volatile blamed;
-
-static void say_at_crash(const char *text)
-{
-    if (write(STDERR_FILENO, text, strlen(text)) < 0)
-        return;
-}
-
-/* Signal handler. A fault occurs again after it, and is then left to the former handler. */
-static void last_words(int number)
-{
-    for (size_t i = 0; i < G_N_ELEMENTS(fatal); i++)
-        sigaction(fatal[i], &former[i], NULL);
-    if (!blamed)
-        return;
-    say_at_crash("\nmip6sim: ");
-    say_at_crash(number == SIGABRT ? "the run was aborted" : "the run crashed");
-    say_at_crash(" with the policy of ");
-    say_at_crash(blamed);
-    say_at_crash("; look there first\n");
-}
-
-void sim_policy_file_blame(const char *file)
-{
-    static char stack[65536];
-    static bool watching;
-    blamed = file;
-    if (!file || watching)
-        return;
-    watching = true;
-    stack_t other = {.ss_sp = stack, .ss_size = sizeof stack};
-    sigaltstack(&other, NULL);
-    struct sigaction action = {.sa_handler = last_words, .sa_flags = SA_ONSTACK};
-    for (size_t i = 0; i < G_N_ELEMENTS(fatal); i++)
-        sigaction(fatal[i], &action, &former[i]);
 }

@@ -49,6 +49,3 @@ bool sim_policy_is_trusted(const char *scenario, GError **error);
 char *sim_policy_problem(const mip6_policy *policy);
 /* Find a key that every policy has; may return NULL. */
 const mip6_key *sim_policy_common_key(const char *name);
-
-/* In policy_file.c: name this file in a message if the process crashes. NULL ends that. */
-void sim_policy_file_blame(const char *file);
