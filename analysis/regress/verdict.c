@@ -108,7 +108,7 @@ static analysis_verdict_kind weigh_metrics(analysis_policy_verdict *v)
     for (int rank = 0; rank < RANKS; rank++)
         if (worse[rank] || better[rank])
             return worse[rank] ? ANALYSIS_VERDICT_WORSE : ANALYSIS_VERDICT_BETTER;
-    return testable ? ANALYSIS_VERDICT_NEUTRAL : ANALYSIS_VERDICT_UNJUDGED;
+    return testable && v->differing > 0 ? ANALYSIS_VERDICT_NEUTRAL : ANALYSIS_VERDICT_UNJUDGED;
 }
 
 bool analysis_finding_is_change(const analysis_finding *f)

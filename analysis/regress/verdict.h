@@ -14,7 +14,7 @@ typedef enum analysis_verdict_kind {
     ANALYSIS_VERDICT_WORSE,
     ANALYSIS_VERDICT_BETTER,
     ANALYSIS_VERDICT_NEUTRAL,       /* it has changed, but no metric is better or worse */
-    ANALYSIS_VERDICT_UNJUDGED,      /* it has changed, and there are too few calm runs to test */
+    ANALYSIS_VERDICT_UNJUDGED,      /* it has changed, but calm runs are too few, or none differs */
     ANALYSIS_VERDICT_NO_BASELINE,   /* no run differs, but some have no baseline */
     ANALYSIS_VERDICT_IDENTICAL,
     ANALYSIS_VERDICT_KINDS

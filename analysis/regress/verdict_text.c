@@ -115,11 +115,11 @@ static void put_judged_metrics(const analysis_policy_verdict *v, const analysis_
             g_string_append_printf(out, "  %s, %u replications:\n%s", f->scenario, f->result->pairs,
                                    lines->str);
     }
-    if (v->kind == ANALYSIS_VERDICT_UNJUDGED)
-        g_string_append(out, "  the calm scenarios have too few replications with a baseline\n");
-    else if (v->kind == ANALYSIS_VERDICT_NEUTRAL && v->differing == 0)
+    if (v->kind == ANALYSIS_VERDICT_UNJUDGED && v->pairs > 0 && v->differing == 0)
         g_string_append_printf(out, "  all %u calm runs have the same events, so they say nothing "
                                "about this change\n", v->pairs);
+    else if (v->kind == ANALYSIS_VERDICT_UNJUDGED)
+        g_string_append(out, "  the calm scenarios have too few replications with a baseline\n");
     else if (v->kind == ANALYSIS_VERDICT_NEUTRAL)
         g_string_append_printf(out, "  %u of %u calm runs differ\n", v->differing, v->pairs);
 }

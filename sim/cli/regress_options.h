@@ -20,7 +20,8 @@
      "Run scenarios as they are written, which takes long. Make these baselines with `bless " \
      "--full` before the change.", NULL}, \
     {"replications", 'r', 0, G_OPTION_ARG_FILENAME, &(o)->replications, \
-     "At most this many replications, compared with the same ones of the baseline", "N"}, \
+     "At most this many replications, compared with the same ones of the baseline. `bless` " \
+     "renews all that a baseline already has.", "N"}, \
     SIM_LAUNCH_ENTRY(o), \
     SIM_JOBS_ENTRY(o), \
     SIM_REUSE_ENTRY, \

@@ -3,7 +3,6 @@
 #include "sim/regress/bless.h"
 
 #include <errno.h>
-#include <glib/gstdio.h>
 #include <string.h>
 
 #include "analysis/base/files.h"
@@ -13,15 +12,12 @@
 
 /* ---- which baselines have changed ----------------------------------------------------------- */
 
-/* Does an old entry of a quick baseline stay, although this command has made no new one? */
-static bool old_entry_stays(const sim_regress_outcome *outcome, const sim_regress_item *item,
-                            const analysis_baseline_policy *entry)
+/* Does an old entry stay, although this command has made no new one? It goes only if its policy was
+ * blessed, and can no longer run the scenario. */
+static bool old_entry_stays(const sim_regress_item *item, const analysis_baseline_policy *entry)
 {
     const sim_regress_case *c = sim_regress_case_of(item, entry->policy);
-    if (c)
-        return !c->skipped;     /* the policy has not changed, so it was not replicated */
-    /* The suite reads no files itself, so an entry with a hash of files is a user's policy. */
-    return outcome->options->policies || *entry->files_sha256;
+    return !c || !c->skipped;
 }
 
 static int by_entry_label(const void *a, const void *b)
@@ -31,7 +27,7 @@ static int by_entry_label(const void *a, const void *b)
 }
 
 /* Replace item->now, which lacks some policies or replications, by the whole new baseline. */
-static void complete_quick_baseline(const sim_regress_outcome *outcome, sim_regress_item *item)
+static void complete_baseline(const sim_regress_outcome *outcome, sim_regress_item *item)
 {
     const analysis_baseline *now = item->now, *fresh = item->calm ? item->replicated : now;
     analysis_baseline *whole = analysis_baseline_new(now->scenario, now->code_version, now->form);
@@ -41,9 +37,10 @@ static void complete_quick_baseline(const sim_regress_outcome *outcome, sim_regr
             analysis_baseline_copy(whole, p);
     if (item->old)
         ANALYSIS_EACH(const analysis_baseline_policy, p, item->old->policies)
-            if (!analysis_baseline_find(whole, p->policy) && old_entry_stays(outcome, item, p))
+            if (!analysis_baseline_find(whole, p->policy) && old_entry_stays(item, p))
                 analysis_baseline_copy(whole, p);
-    g_ptr_array_sort(whole->policies, by_entry_label);
+    if (outcome->form == SIM_REGRESS_QUICK)
+        g_ptr_array_sort(whole->policies, by_entry_label);
     analysis_baseline_free(item->now);
     item->now = whole;
 }
@@ -74,8 +71,8 @@ static GPtrArray *changed_of(const sim_regress_outcome *outcome)
 {
     GPtrArray *changed = g_ptr_array_new();
     ANALYSIS_EACH(sim_regress_item, item, outcome->items) {
-        if (item->now && outcome->form == SIM_REGRESS_QUICK)
-            complete_quick_baseline(outcome, item);
+        if (item->now)
+            complete_baseline(outcome, item);
         if (item->now && needs_writing(item))
             g_ptr_array_add(changed, item);
     }
@@ -98,45 +95,55 @@ static char *commit_here(void)
     return NULL;
 }
 
-static void put_scenario_verdict(GString *log, const analysis_regress_scenario *s)
+static void put_scenario_changes(GString *log, const analysis_regress_scenario *s)
 {
     const analysis_style plain = {0};
-    g_string_append_printf(log, "  %s%s\n", s->name, s->has_baseline ? "" : ": its first baseline");
-    for (guint i = 0; s->has_baseline && i < s->policies->len; i++) {
-        const analysis_regress_policy *p = g_ptr_array_index(s->policies, i);
-        g_string_append_printf(log, "    %s: %s", p->policy, analysis_answer_text(p->answer));
-        if (p->differing > 0)
-            g_string_append_printf(log, " (%u of %u runs differ)", p->differing, p->pairs);
-        g_string_append(log, p->unmatched > 0 ? ", runs are new\n" : "\n");
-        if (p->answer == ANALYSIS_CHANGED || p->answer == ANALYSIS_MOVED)
-            analysis_regress_details(p, &plain, "      ", log);
+    g_autoptr(GString) lines = g_string_new(NULL);
+    ANALYSIS_EACH(const analysis_regress_policy, p, s->policies) {
+        bool has_changed = p->answer == ANALYSIS_CHANGED || p->answer == ANALYSIS_MOVED;
+        if (p->answer == ANALYSIS_IDENTICAL && !p->other_config)
+            continue;
+        g_string_append_printf(lines, "    %s: %s", p->policy, analysis_answer_text(p->answer));
+        if (has_changed && p->differing > 0)
+            g_string_append_printf(lines, " (%u of %u runs differ)", p->differing, p->pairs);
+        g_string_append(lines, p->unmatched > 0 ? ", runs are new\n" : "\n");
+        analysis_regress_details(p, &plain, "      ", lines);
     }
-    for (guint i = 0; i < s->gone->len; i++)
-        g_string_append_printf(log, "    %s: removed\n",
-                               (const char *)g_ptr_array_index(s->gone, i));
+    if (lines->len > 0)
+        g_string_append_printf(log, "  %s\n%s", s->name, lines->str);
 }
 
 /* The log of the quick suite has the verdicts, which say more than a line for each scenario. */
-static void put_quick_changes(GString *log, const sim_regress_outcome *outcome,
-                              const GPtrArray *changed)
+static void put_quick_changes(GString *log, const sim_regress_outcome *outcome)
 {
-    bool any_old = false;
-    ANALYSIS_EACH(const sim_regress_item, item, changed) {
-        any_old |= item->old != NULL;
-        if (!item->old)
-            g_string_append_printf(log, "  %s: its first baseline\n", item->name);
-        else
-            ANALYSIS_EACH(const analysis_baseline_policy, p, item->old->policies)
-                if (!analysis_baseline_find(item->now, p->policy))
-                    g_string_append_printf(log, "  %s: %s removed\n", item->name, p->policy);
-    }
+    g_autoptr(GPtrArray) verdicts = g_ptr_array_new();
+    ANALYSIS_EACH(analysis_policy_verdict, v, outcome->verdicts)
+        if (v->kind != ANALYSIS_VERDICT_IDENTICAL)
+            g_ptr_array_add(verdicts, v);
     g_autoptr(GString) text = g_string_new(NULL);
-    if (any_old)
-        analysis_verdicts_text(outcome->verdicts, &(analysis_style){0}, text);
+    analysis_verdicts_text(verdicts, &(analysis_style){0}, text);
     g_auto(GStrv) lines = g_strsplit(text->str, "\n", -1);
     for (char **line = lines; *line; line++)
         if (**line)
             g_string_append_printf(log, "  %s\n", *line);
+}
+
+static void put_baseline_changes(GString *log, const sim_regress_outcome *outcome,
+                                 const GPtrArray *changed)
+{
+    bool any_old = false;
+    ANALYSIS_EACH(const sim_regress_item, item, changed) {
+        any_old |= item->old != NULL;
+        if (item->is_unreadable)
+            g_string_append_printf(log, "  %s: replaces an unreadable baseline, which is kept with "
+                                   "~ appended to its name\n", item->name);
+        else if (!item->old)
+            g_string_append_printf(log, "  %s: its first baseline\n", item->name);
+        else if (outcome->form != SIM_REGRESS_QUICK)
+            put_scenario_changes(log, item->compared);
+    }
+    if (any_old && outcome->form == SIM_REGRESS_QUICK)
+        put_quick_changes(log, outcome);
 }
 
 static char *log_entry_of(const sim_regress_outcome *outcome, const char *reason,
@@ -150,13 +157,7 @@ static char *log_entry_of(const sim_regress_outcome *outcome, const char *reason
     if (commit)
         g_string_append_printf(log, ", commit %s", commit);
     g_string_append_printf(log, ", code %.12s\n  Reason: %s\n", sim_code_version, reason);
-    if (outcome->form == SIM_REGRESS_QUICK)
-        put_quick_changes(log, outcome, changed);
-    else
-        ANALYSIS_EACH(const sim_regress_item, item, changed)
-            put_scenario_verdict(log, item->compared);
-    ANALYSIS_EACH(const char, path, outcome->stale)
-        g_string_append_printf(log, "  %s: its scenario no longer exists\n", path);
+    put_baseline_changes(log, outcome, changed);
     return g_string_free(log, FALSE);
 }
 
@@ -182,15 +183,17 @@ static char *without_means(const char *text)
     return g_regex_replace(means, text, -1, 0, "\\1", 0, NULL);
 }
 
-/* If somebody may have edited a baseline, for example to add a remark, keep it under another
- * name. */
+/* If somebody may have edited a baseline, for example to add a comment or in a merge, keep it under
+ * another name. */
 static bool keep_edited(const char *path, GError **error)
 {
     g_autofree char *text = NULL;
     g_autoptr(GString) printed = g_string_new(NULL);
     g_autoptr(analysis_baseline) baseline = analysis_baseline_read(path, NULL);
-    if (!baseline || !g_file_get_contents(path, &text, NULL, NULL))
+    if (!g_file_get_contents(path, &text, NULL, NULL))
         return true;
+    if (!baseline)
+        return analysis_output_keep(path, error);
     analysis_baseline_print(baseline, printed);
     g_autofree char *found = without_means(text), *expected = without_means(printed->str);
     return g_strcmp0(found, expected) == 0 || analysis_output_keep(path, error);
@@ -198,8 +201,8 @@ static bool keep_edited(const char *path, GError **error)
 
 /* Write all files under temporary names first, in case the disk is full. Rename the log last, so
  * that it names baselines that were written. */
-static bool write_files(const sim_regress_outcome *outcome, const GPtrArray *changed,
-                        const char *log_path, const char *log, GError **error)
+static bool write_files(const GPtrArray *changed, const char *log_path, const char *log,
+                        GError **error)
 {
     bool good = analysis_write_part(log_path, log, error);
     for (guint i = 0; good && i < changed->len; i++) {
@@ -211,11 +214,6 @@ static bool write_files(const sim_regress_outcome *outcome, const GPtrArray *cha
     for (guint i = 0; good && i < changed->len; i++) {
         const char *path = ((sim_regress_item *)changed->pdata[i])->path;
         good = keep_edited(path, error) && analysis_rename_part(path, error);
-    }
-    for (guint i = 0; good && i < outcome->stale->len; i++) {
-        good = keep_edited(g_ptr_array_index(outcome->stale, i), error);
-        if (good)
-            g_unlink(g_ptr_array_index(outcome->stale, i));
     }
     return good && analysis_rename_part(log_path, error);
 }
@@ -233,7 +231,9 @@ int sim_bless_write(const sim_regress_outcome *outcome, const char *reason)
 {
     g_autoptr(GPtrArray) changed = changed_of(outcome);
     remove_parts(outcome);
-    if (changed->len + outcome->stale->len == 0)
+    ANALYSIS_EACH(const char, note, outcome->unused)
+        sim_cli_note("%s", note);
+    if (changed->len == 0)
         return sim_cli_print("Nothing changed: the baselines stay as they are.\n");
     g_autofree char *entry = log_entry_of(outcome, reason, changed);
     if (g_mkdir_with_parents(outcome->folder, 0777) != 0)
@@ -243,7 +243,7 @@ int sim_bless_write(const sim_regress_outcome *outcome, const char *reason)
     if (!log)
         return SIM_EXIT_CANNOT;
     GError *error = NULL;
-    write_files(outcome, changed, path, log, &error);
+    write_files(changed, path, log, &error);
     remove_parts(outcome);
     if (error)
         return sim_cli_failure(NULL, error);

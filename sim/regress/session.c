@@ -20,7 +20,7 @@ void sim_regress_outcome_clear(sim_regress_outcome *o)
 {
     g_free(o->folder);
     g_clear_pointer(&o->items, g_ptr_array_unref);
-    g_clear_pointer(&o->stale, g_ptr_array_unref);
+    g_clear_pointer(&o->unused, g_ptr_array_unref);
     g_clear_pointer(&o->verdicts, g_ptr_array_unref);
     analysis_regress_free(o->compared);
     analysis_regress_free(o->judged);
@@ -81,7 +81,9 @@ static int read_baseline(const sim_regress_outcome *outcome, sim_regress_item *i
     g_autofree char *name = g_strconcat(item->name, ".txt", NULL);
     item->path = g_build_filename(outcome->folder, name, NULL);
     item->old = analysis_baseline_read(item->path, &error);
-    if (error && !g_error_matches(error, G_FILE_ERROR, G_FILE_ERROR_NOENT))
+    item->is_unreadable = outcome->purpose == SIM_FOR_BLESS &&
+                          g_error_matches(error, ANALYSIS_ERROR, ANALYSIS_ERROR_BAD);
+    if (error && !item->is_unreadable && !g_error_matches(error, G_FILE_ERROR, G_FILE_ERROR_NOENT))
         return sim_cli_failure(NULL, error);
     g_clear_error(&error);
     if (item->old && strcmp(item->old->scenario, item->name) != 0)
@@ -94,13 +96,27 @@ static int read_baseline(const sim_regress_outcome *outcome, sim_regress_item *i
 }
 
 /* The quick suite and the other scenarios never claim each other's baselines. */
-static bool is_stale_baseline(const sim_regress_outcome *outcome, const char *path)
+static bool is_unused_baseline(const sim_regress_outcome *outcome, const char *path)
 {
     ANALYSIS_EACH(const sim_regress_item, item, outcome->items)
         if (strcmp(item->path, path) == 0)
             return false;
     g_autoptr(analysis_baseline) b = analysis_baseline_read(path, NULL);
     return b && (strcmp(b->form, SIM_SUITE_NAME) == 0) == (outcome->form == SIM_REGRESS_QUICK);
+}
+
+static void name_unused_entries(sim_regress_outcome *outcome, const sim_regress_item *item)
+{
+    if (!item->old || item->skipped)
+        return;
+    ANALYSIS_EACH(const analysis_baseline_policy, p, item->old->policies) {
+        /* The quick suite reads no files itself, so an entry with such a hash is a user's policy. */
+        bool is_users = outcome->form == SIM_REGRESS_QUICK && *p->files_sha256;
+        if (!is_users && !sim_regress_case_of(item, p->policy))
+            g_ptr_array_add(outcome->unused, g_strdup_printf(
+                "%s: [%s] was not used: delete the section if it is obsolete", item->path,
+                p->policy));
+    }
 }
 
 /* This is done before the first run, so that errors come early. */
@@ -113,9 +129,27 @@ static int read_baselines(sim_regress_outcome *outcome)
     }
     g_autoptr(GPtrArray) paths = sim_cli_files(outcome->folder, "", ".txt");
     ANALYSIS_EACH(const char, path, paths)
-        if (!outcome->options->rest && is_stale_baseline(outcome, path))
-            g_ptr_array_add(outcome->stale, g_strdup(path));
+        if (!outcome->options->rest && is_unused_baseline(outcome, path))
+            g_ptr_array_add(outcome->unused, g_strdup_printf(
+                "%s was not used: name its scenario, or delete the file if it is obsolete", path));
+    ANALYSIS_EACH(const sim_regress_item, item, outcome->items)
+        if (outcome->purpose == SIM_FOR_BLESS && !outcome->options->policies)
+            name_unused_entries(outcome, item);
     return code;
+}
+
+static const analysis_baseline_policy *old_entry_of(const sim_regress_item *item, const char *label)
+{
+    return item->old ? analysis_baseline_find(item->old, label) : NULL;
+}
+
+/* Has the policy a baseline in any scenario, or with only_calm in a calm one? */
+static bool policy_is_blessed(const sim_regress_outcome *outcome, const char *label, bool only_calm)
+{
+    ANALYSIS_EACH(const sim_regress_item, item, outcome->items)
+        if ((item->calm || !only_calm) && old_entry_of(item, label))
+            return true;
+    return false;
 }
 
 static bool baseline_has_any_case(const sim_regress_item *item)
@@ -141,6 +175,22 @@ static void leave_out_new_inherited_policies(sim_regress_item *item, GPtrArray *
             "`mip6sim bless` adds it", item->name, c->label));
         g_ptr_array_remove_index(item->cases, i);
     }
+}
+
+/* The quick suite may gain a calm scenario in a new release, which must not fail the test of an
+ * unchanged policy either. */
+static void leave_out_new_calm_scenario(const sim_regress_outcome *outcome, sim_regress_item *item,
+                                        GPtrArray *notes)
+{
+    guint before = item->cases->len;
+    for (guint i = before; item->calm && i-- > 0;) {
+        const sim_regress_case *c = g_ptr_array_index(item->cases, i);
+        if (!old_entry_of(item, c->label) && policy_is_blessed(outcome, c->label, true))
+            g_ptr_array_remove_index(item->cases, i);
+    }
+    if (item->cases->len < before)
+        g_ptr_array_add(notes, g_strdup_printf("%s was left out where it has no baseline; `mip6sim "
+                                               "bless --quick` adds it", item->name));
 }
 
 /* ---- the first step ------------------------------------------------------------------------- */
@@ -171,24 +221,43 @@ static GArray *trial_parts(const sim_regress_outcome *outcome)
     return parts;
 }
 
+/* `bless` renews every replication that a baseline has, whatever --replications says. */
+static int64_t all_replications(const sim_regress_outcome *outcome, const sim_regress_item *item,
+                                const sim_regress_case *c)
+{
+    const analysis_baseline_policy *old = old_entry_of(item, c->label);
+    return outcome->purpose == SIM_FOR_BLESS && old ? MAX(item->replications, old->runs->len)
+                                                    : item->replications;
+}
+
 static int make_first_runs(sim_regress_outcome *outcome)
 {
     g_autoptr(GArray) trial = trial_parts(outcome), parts = step_parts_new();
-    bool may_skip = false;
+    g_autoptr(GArray) failed_before = step_parts_new();
+    sim_step_failure on_failure = SIM_STEP_STOP;
     ANALYSIS_EACH(sim_regress_item, item, outcome->items) {
         item->now = item->skipped ? NULL : empty_baseline(outcome, item);
         ANALYSIS_EACH(sim_regress_case, c, item->cases) {
-            sim_step_part part = {item, c, item->calm ? 1 : item->replications, item->now};
+            sim_step_part part = {item, c, item->calm ? 1 : all_replications(outcome, item, c),
+                                  item->now};
+            bool may_skip = outcome->form == SIM_REGRESS_QUICK && sim_regress_is_from_file(c);
+            bool was_skipped = may_skip && !item->calm && !old_entry_of(item, c->label) &&
+                               policy_is_blessed(outcome, c->label, false);
             if (c->plan)
-                g_array_append_val(parts, part);
-            may_skip |= outcome->form == SIM_REGRESS_QUICK && sim_regress_is_from_file(c);
+                g_array_append_val(was_skipped ? failed_before : parts, part);
+            if (may_skip)
+                on_failure = SIM_STEP_SKIP;
         }
     }
     /* Call tests come first: after a batch, Ctrl-C would only set a flag that they do not read. */
     int code = sim_calls_run(outcome->items, &outcome->runs);
     if (code == SIM_EXIT_DONE)
-        code = sim_step_run(outcome, trial, false);
-    return code == SIM_EXIT_DONE ? sim_step_run(outcome, parts, may_skip) : code;
+        code = sim_step_run(outcome, trial, SIM_STEP_STOP);
+    if (code == SIM_EXIT_DONE)
+        code = sim_step_run(outcome, parts, on_failure);
+    if (code == SIM_EXIT_DONE)
+        code = sim_step_run(outcome, failed_before, SIM_STEP_SKIP_SILENTLY);
+    return code;
 }
 
 /* A test on no scenario at all must not pass. */
@@ -233,7 +302,7 @@ int sim_regress_run(sim_regress_purpose purpose, const sim_regress_options *o,
                     sim_regress_outcome *outcome)
 {
     *outcome = (sim_regress_outcome){
-        .purpose = purpose, .options = o, .stale = g_ptr_array_new_with_free_func(g_free),
+        .purpose = purpose, .options = o, .unused = g_ptr_array_new_with_free_func(g_free),
         .form = o->quick ? SIM_REGRESS_QUICK : o->full ? SIM_REGRESS_FULL : SIM_REGRESS_SHORT,
         .begun_us = g_get_monotonic_time()};
     outcome->folder = baselines_folder(outcome);
@@ -245,9 +314,12 @@ int sim_regress_run(sim_regress_purpose purpose, const sim_regress_options *o,
     if (code != SIM_EXIT_DONE)
         return code;
     g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func(g_free);
-    if (purpose == SIM_FOR_REGRESS && outcome->form != SIM_REGRESS_QUICK)
-        ANALYSIS_EACH(sim_regress_item, item, outcome->items)
+    ANALYSIS_EACH(sim_regress_item, item, outcome->items) {
+        if (purpose == SIM_FOR_REGRESS && outcome->form == SIM_REGRESS_QUICK)
+            leave_out_new_calm_scenario(outcome, item, notes);
+        else if (purpose == SIM_FOR_REGRESS)
             leave_out_new_inherited_policies(item, notes);
+    }
     code = make_first_runs(outcome);
     if (code == SIM_EXIT_DONE)
         code = compare_first_runs(outcome);
@@ -278,16 +350,15 @@ static bool configuration_has_changed(const sim_regress_item *item, const char *
 static int64_t replications_needed(const sim_regress_outcome *outcome, const sim_regress_item *item,
                                    const sim_regress_case *c)
 {
-    const analysis_baseline_policy *old =
-        item->old ? analysis_baseline_find(item->old, c->label) : NULL;
+    const analysis_baseline_policy *old = old_entry_of(item, c->label);
     int64_t stored = old ? old->runs->len : 0;
     bool changed = policy_has_changed(outcome, c->label);
     if (c->skipped)
         return 0;
     if (outcome->purpose == SIM_FOR_REGRESS)
         return changed ? MIN(stored, item->replications) : 0;
-    bool outdated = stored != item->replications || configuration_has_changed(item, c->label);
-    return changed || outdated ? item->replications : 0;
+    bool outdated = stored < item->replications || configuration_has_changed(item, c->label);
+    return changed || outdated ? all_replications(outcome, item, c) : 0;
 }
 
 int sim_regress_replicate(sim_regress_outcome *outcome)
@@ -302,7 +373,7 @@ int sim_regress_replicate(sim_regress_outcome *outcome)
                 item->replicated = empty_baseline(outcome, item);
             g_array_append_val(parts, ((sim_step_part){item, c, n, item->replicated}));
         }
-    int code = sim_step_run(outcome, parts, false);
+    int code = sim_step_run(outcome, parts, SIM_STEP_STOP);
     if (code != SIM_EXIT_DONE || parts->len == 0)
         return code;
     outcome->judged = analysis_regress_new(level);

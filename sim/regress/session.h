@@ -27,7 +27,7 @@ typedef struct sim_regress_outcome {
     int jobs;
     char *folder;               /* of baselines */
     GPtrArray *items;           /* sim_regress_item */
-    GPtrArray *stale;           /* char *: baselines whose scenario is gone */
+    GPtrArray *unused;          /* char *: notes on baselines that this command does not use */
     analysis_regress *compared; /* the runs of sim_regress_run with their baselines */
     analysis_regress *judged;   /* the same for sim_regress_replicate; NULL if it made no runs */
     GPtrArray *verdicts;        /* analysis_policy_verdict; NULL except in the quick suite */

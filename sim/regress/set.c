@@ -86,15 +86,15 @@ static void add_short_time(const sim_regress *r, const model_scenario_config *s,
 }
 
 static GArray *item_overrides_of(const sim_regress *r, const sim_config *config,
-                                 sim_regress_form form)
+                                 sim_regress_form form, bool may_shorten)
 {
     static const char *const recorded[][2] = {
         {"events", "off"}, {"histograms", "off"}, {"per-mobile-node", "off"}, {"sample", "10 s"}};
     GArray *list = sim_overrides_new();
-    if (form == SIM_REGRESS_SHORT) {
+    if (form == SIM_REGRESS_SHORT && may_shorten)
         add_short_time(r, sim_config_section(config, "scenario")->base, list);
+    if (form == SIM_REGRESS_SHORT)
         sim_overrides_extend(list, r->overrides);
-    }
     for (size_t i = 0; i < G_N_ELEMENTS(recorded); i++)
         add_item_override(list, "record", recorded[i][0], recorded[i][1]);
     /* Storing these two tables would take about as long as the runs of the quick suite. */
@@ -218,6 +218,24 @@ static void add_item_cases(const set_reader *s, const sim_regress *r)
             add_users_policy(s, named[i], g_ptr_array_index(s->labels, i));
 }
 
+/* A scenario that is invalid when cut to a minute, for example because an agent fails later, runs
+ * at its own length. */
+static void add_cases_of_valid_length(set_reader s, const sim_regress *r, const sim_config *config)
+{
+    g_autoptr(GPtrArray) conflicts = sim_errors_new();
+    g_autoptr(GArray) shortened = item_overrides_of(r, config, s.choice->form, true);
+    set_reader trial = s;
+    trial.errors = conflicts;
+    trial.overrides = shortened;
+    add_item_cases(&trial, r);
+    if (conflicts->len == 0)
+        return;
+    g_ptr_array_set_size(s.item->cases, 0);
+    g_autoptr(GArray) whole = item_overrides_of(r, config, s.choice->form, false);
+    s.overrides = whole;
+    add_item_cases(&s, r);
+}
+
 /* The labels of the policies that the user has named, found by reading `file` under each. */
 static GPtrArray *labels_of_named(char **policies, const char *file, GPtrArray *errors)
 {
@@ -280,10 +298,8 @@ static void add_regress_item(set_reader s, GPtrArray *items, const char *file)
         .inherits_policies = r->inherits_policies,
         .replications = MIN(r->replications ? r->replications : REPLICATIONS, most),
         .calm = s.choice->form == SIM_REGRESS_QUICK && sim_suite_is_calm(file)};
-    g_autoptr(GArray) overrides = item_overrides_of(r, config, s.choice->form);
-    s.overrides = overrides;
     if (is_new_scenario_name(items, s.item, s.errors) && !missing)
-        add_item_cases(&s, r);
+        add_cases_of_valid_length(s, r, config);
     g_ptr_array_add(items, s.item);
 }
 

@@ -9,6 +9,7 @@
 
 typedef struct regress_step {
     const GArray *parts;
+    bool is_silent;
     GArray *run_ids;            /* int64_t: the run of each task, or 0 */
     guint skipped;              /* the number of tasks that have failed */
 } regress_step;
@@ -26,7 +27,8 @@ static void skip_failed_case(void *user, const sim_task *task, const char *why)
         }
         step->skipped++;
         if (!part->of->skipped)
-            part->of->skipped = g_strdup(why);
+            part->of->skipped = g_strdup(step->is_silent ? "it fails, and has no baseline here"
+                                                         : why);
     }
 }
 
@@ -59,20 +61,21 @@ static bool add_step_results(const regress_step *step, const char *out, GError *
     return true;
 }
 
-static int run_step_into(sim_regress_outcome *outcome, const GArray *parts, bool may_skip,
-                         const char *out)
+static int run_step_into(sim_regress_outcome *outcome, const GArray *parts,
+                         sim_step_failure on_failure, const char *out)
 {
     g_autoptr(GArray) tasks = g_array_new(FALSE, FALSE, sizeof(sim_task));
     g_autoptr(GArray) run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
-    regress_step step = {.parts = parts, .run_ids = run_ids};
+    regress_step step = {.parts = parts, .run_ids = run_ids,
+                         .is_silent = on_failure == SIM_STEP_SKIP_SILENTLY};
     ANALYSIS_EACH_IN(const sim_step_part, part, parts)
         sim_tasks_add(tasks, part->of->plan, 1, part->replications);
     /* Without --out, results are temporary, so an interrupted batch cannot be continued. */
     const sim_batch batch = {
         .out = out, .jobs = outcome->jobs, .launch = outcome->options->launch,
         .what = outcome->purpose == SIM_FOR_BLESS ? "bless" : "regress", .progress = true,
-        .again = !outcome->options->out, .failed = may_skip ? skip_failed_case : NULL,
-        .user = &step};
+        .again = !outcome->options->out, .is_silent = step.is_silent,
+        .failed = on_failure == SIM_STEP_STOP ? NULL : skip_failed_case, .user = &step};
     int code = sim_batch_run(&batch, (const sim_task *)(void *)tasks->data, tasks->len, run_ids);
     outcome->runs += tasks->len;
     if (code != SIM_EXIT_DONE && !only_skipped_are_missing(&step))
@@ -81,20 +84,20 @@ static int run_step_into(sim_regress_outcome *outcome, const GArray *parts, bool
     return add_step_results(&step, out, &error) ? SIM_EXIT_DONE : sim_cli_failure(NULL, error);
 }
 
-int sim_step_run(sim_regress_outcome *outcome, const GArray *parts, bool may_skip)
+int sim_step_run(sim_regress_outcome *outcome, const GArray *parts, sim_step_failure on_failure)
 {
     if (parts->len == 0)
         return SIM_EXIT_DONE;
     if (outcome->options->out) {
         g_autofree char *out = sim_results_path(outcome->options->out, NULL);
-        return run_step_into(outcome, parts, may_skip, out);
+        return run_step_into(outcome, parts, on_failure, out);
     }
     GError *error = NULL;
     g_autofree char *folder = analysis_scratch_new(&error);
     if (!folder)
         return sim_cli_failure(NULL, error);
     g_autofree char *out = g_build_filename(folder, "runs.db", NULL);
-    int code = run_step_into(outcome, parts, may_skip, out);
+    int code = run_step_into(outcome, parts, on_failure, out);
     analysis_remove_folder(folder);
     return code;
 }

@@ -13,6 +13,13 @@ typedef struct sim_step_part {
     analysis_baseline *into;    /* gets the runs; NULL: they are only tried */
 } sim_step_part;
 
-/* Run the parts (sim_step_part), and count the runs in the outcome. may_skip: if a policy from a
- * file fails, mark its case as skipped and go on. Returns an exit code; errors are printed. */
-int sim_step_run(sim_regress_outcome *outcome, const GArray *parts, bool may_skip);
+/* What a step does if a policy from a file fails. */
+typedef enum sim_step_failure {
+    SIM_STEP_STOP,
+    SIM_STEP_SKIP,              /* mark the case as skipped, and go on */
+    SIM_STEP_SKIP_SILENTLY      /* the failure is expected, so also hide what the policy prints */
+} sim_step_failure;
+
+/* Run the parts (sim_step_part), and count the runs in the outcome. Returns an exit code; errors
+ * are printed. */
+int sim_step_run(sim_regress_outcome *outcome, const GArray *parts, sim_step_failure on_failure);
