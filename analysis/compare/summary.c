@@ -476,13 +476,6 @@ static void put_failed_moves(table *t)
                                 "reassignments;\n  each failed retry counts as a failure)\n");
 }
 
-static void put_abandoned_bindings(table *t)
-{
-    const char *note = t->is_sample ? NULL : analysis_abandoned_note(t->results, t->ids);
-    if (note)
-        analysis_format_wrap(t->out, analysis_print("%s.", note));
-}
-
 static void put_summary_table(table *t)
 {
     put_summary_columns(t, "");
@@ -490,7 +483,6 @@ static void put_summary_table(table *t)
     put_agents(t);
     put_heading(t, "Balance");
     put_summary_rows(t, balance_rows, G_N_ELEMENTS(balance_rows));
-    put_abandoned_bindings(t);
     put_heading(t, "Service");
     put_summary_rows(t, service_rows, G_N_ELEMENTS(service_rows));
     if (t->is_sample) {
@@ -688,7 +680,7 @@ static void summarise_text(analysis_results *r, const GPtrArray *all, const anal
     else if (has_tables)
         put_in_parts(&whole, put_summary_table);
     analysis_marks_legend(out->str, out);
-    analysis_summary_remarks(r, groups, ids, all_ids, style, out);
+    analysis_summary_remarks(r, all_ids, style, out);
 }
 
 char *analysis_summary(const char *path, const int64_t *run_ids, size_t n,

@@ -178,7 +178,7 @@ void analysis_agents_json(const analysis_agent_story *story, GString *out)
     for (guint i = 0; i < story->agents->len; i++)
         put_json_agent(story, g_ptr_array_index(story->agents, i), out);
     analysis_json_close(out, "]");
-    analysis_json_bool(out, "nodes_include_abandoned_bindings", story->abandoned_note != NULL);
+    analysis_json_bool(out, "nodes_include_abandoned_bindings", story->has_abandoned_bindings);
 }
 
 static void put_json_nodes(const analysis_agent_story *story, const char *member,

@@ -14,8 +14,8 @@
 static char *check_incomplete_runs(analysis_results *results, const char *ids)
 {
     (void)results;
-    return g_strdup_printf("SELECT run_id, status, NULL FROM run WHERE run_id IN (%s)"
-                           " AND status <> 'complete'", ids);
+    return g_strdup_printf("SELECT run_id, status, ifnull(simulated_ns, 0) / 1e9 FROM run"
+                           " WHERE run_id IN (%s) AND status <> 'complete'", ids);
 }
 
 /* Agents that fail together, as those of a site do, test failover if any of them is busy. */
@@ -37,6 +37,42 @@ static char *check_warm_up(analysis_results *results, const char *ids)
         analysis_find_transients(results, group, affected);
     g_autofree char *affected_ids = analysis_ids(affected);
     return g_strdup_printf("SELECT run_id, NULL, NULL FROM run WHERE run_id IN (%s)", affected_ids);
+}
+
+/* The keys are those of model_settings_start_ns. */
+static char *check_start_times(analysis_results *results, const char *ids)
+{
+    (void)results;
+    return g_strdup_printf(
+        "SELECT run_id, key, NULL FROM run, (SELECT p.key FROM run_param s JOIN run_param p"
+        "  USING (run_id) WHERE run_id IN (%s) AND s.key = 'mobile-nodes.start'"
+        "  AND s.value = 'default'"
+        "  AND p.key IN ('home-agents.ra-min-interval', 'home-agents.boot-window')"
+        "  GROUP BY p.key HAVING count(DISTINCT p.value) > 1) WHERE run_id IN (%s)", ids, ids);
+}
+
+/* A plan lowers `load` as it adds capacity, so that its traffic stays constant. */
+static char *check_swept_capacity(analysis_results *results, const char *ids)
+{
+    const bool scales = analysis_any(results,
+        "SELECT 1 FROM sweep_point s JOIN run_param p USING (run_id) WHERE run_id IN (%s)"
+        " AND (s.key GLOB 'home-agent*.capacity' OR s.key = 'home-agents.count')"
+        " AND p.key GLOB 'traffic*.load' AND p.value <> 'default'"
+        " GROUP BY s.key, p.key, p.value HAVING min(s.value) <> max(s.value)", ids);
+    return scales ? g_strdup_printf("SELECT run_id, NULL, NULL FROM run WHERE run_id IN (%s)", ids)
+                  : NULL;
+}
+
+/* Earlier releases wrote no table queue_drop, which says when tunnel traffic met a full queue. */
+static char *check_recorded_drops(analysis_results *results, const char *ids)
+{
+    return g_strdup_printf(
+        "SELECT run_id, NULL, NULL FROM %s l JOIN node USING (run_id, node_id)"
+        " WHERE run_id IN (%s) AND kind = 'home-agent' AND cause = 'queue-full'"
+        " AND run_id NOT IN (SELECT run_id FROM queue_drop)"
+        " AND EXISTS (SELECT 1 FROM ha_sample s WHERE s.run_id = l.run_id"
+        "  AND s.node_id = l.node_id AND s.dropped_packets > 0)",
+        analysis_has_table(results, "application_loss") ? "application_loss" : "loss", ids);
 }
 
 /* Only the busiest link is named, since a scenario may have hundreds of sites. */
@@ -77,12 +113,42 @@ static char *check_ike_waits(analysis_results *results, const char *ids)
                            " AND name = 'ike_wait_p99' AND value > 1", ids);
 }
 
+static char *check_loss_before_agents(analysis_results *results, const char *ids)
+{
+    (void)results;
+    return g_strdup_printf("SELECT run_id, NULL, value FROM metric WHERE run_id IN (%s)"
+                           " AND name = 'loss_before_agent' AND node_id IS NULL AND value >= 0.02",
+                           ids);
+}
+
+/* SQL: the packets that full queues dropped in the row `run`. */
+#define QUEUE_DROPS(TABLE) \
+    "(SELECT total(packets) FROM " TABLE " WHERE run_id = run.run_id AND cause = 'queue-full')"
+
+/* Load excludes signalling, so queues can overflow although no agent is overloaded. A short burst
+ * of data does the same, so a tenth of the dropped packets must be signalling. */
+static char *check_signalling_drops(analysis_results *results, const char *ids)
+{
+    if (!analysis_has_table(results, "application_loss"))
+        return NULL;
+    return g_strdup_printf(
+        "SELECT run_id, NULL, 1 - " QUEUE_DROPS("application_loss") " / " QUEUE_DROPS("loss")
+        " AS share FROM run WHERE run_id IN (%s) AND " MEASURED("'overloaded_seconds'") " = 0"
+        " AND 0.01 * " MEASURED("'sent_packets'") " < " QUEUE_DROPS("measured_loss")
+        " AND share >= 0.1", ids);
+}
+
 const analysis_check analysis_checks[] = {
     {"incomplete-run", check_incomplete_runs},
     {"idle-failure", check_idle_failures},
     {"short-warm-up", check_warm_up},
+    {"moving-start", check_start_times},
+    {"traffic-follows-capacity", check_swept_capacity},
+    {"estimated-load", check_recorded_drops},
     {"overloaded-link", check_link_loads},
     {"small-buffer", check_buffer_sizes},
     {"ike-backlog", check_ike_waits},
+    {"loss-before-agent", check_loss_before_agents},
+    {"signalling-fills-queues", check_signalling_drops},
     {NULL, NULL},
 };

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "analysis/base/format.h"
+#include "analysis/base/programs.h"
 #include "analysis/notes/checks.h"
 
 /* Strings are interned, so their pointers can be compared. */
@@ -147,6 +149,26 @@ GPtrArray *analysis_notes_collect(analysis_results *results, const char *ids)
     ANALYSIS_EACH(analysis_note, note, c.notes)
         set_scope_of_note(&c, note, spans_points);
     return c.notes;
+}
+
+/* Earlier releases wrote no run_program. Their programs are known by two keys that all have. */
+void analysis_notes_add_stored(analysis_results *results, const char *ids, GPtrArray *notes)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
+        "SELECT policy, count(*), min(ifnull(invocation, started_at)), count(DISTINCT invocation)"
+        " FROM run LEFT JOIN run_program USING (run_id) WHERE run_id IN (%s)"
+        " AND (series IS NOT NULL OR 2 = (SELECT count(*) FROM run_param p WHERE"
+        "  p.run_id = run.run_id AND key IN ('policy.every', 'policy.patience')))"
+        " GROUP BY policy ORDER BY min(run_id)", ids);
+    while (analysis_row(results, s)) {
+        analysis_note *note = analysis_notes_add(notes, "stored-program-runs",
+                                                 analysis_column(s, 0),
+                                                 sqlite3_column_double(s, 1), NULL);
+        g_autofree char *first = analysis_invocation_time(analysis_column(s, 2));
+        const int invocations = sqlite3_column_int(s, 3);
+        note->detail = invocations <= 1 ? g_intern_string(first)
+                     : analysis_print("%d invocations since %s", invocations, first);
+    }
 }
 
 bool analysis_has_recorded_note(analysis_results *results, const char *ids, const char *id)

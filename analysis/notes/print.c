@@ -3,6 +3,7 @@
 #include "analysis/notes/print.h"
 
 #include <sys/ioctl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "analysis/base/format.h"
@@ -109,11 +110,20 @@ static void append_messages(const GPtrArray *notes, bool details, int file, GStr
         append_message(message, columns_for_notes(file), out);
 }
 
+/* Does the reader of standard output also see standard error? */
+static bool are_outputs_merged(void)
+{
+    struct stat out, err;
+    return fstat(STDOUT_FILENO, &out) == 0 && fstat(STDERR_FILENO, &err) == 0 &&
+           out.st_dev == err.st_dev && out.st_ino == err.st_ino;
+}
+
 void analysis_notes_print(const GPtrArray *notes, bool details, GString *out)
 {
     g_autoptr(GPtrArray) news = g_ptr_array_new();
     ANALYSIS_EACH(analysis_note, note, notes)
-        if (note->kind->severity == ANALYSIS_NOTE_INVALID || !was_announced(note))
+        if (note->kind->severity == ANALYSIS_NOTE_INVALID || !was_announced(note) ||
+            !are_outputs_merged())
             g_ptr_array_add(news, note);
     append_messages(news, details, STDOUT_FILENO, out);
 }

@@ -10,7 +10,8 @@
 GPtrArray *analysis_notes_messages(const GPtrArray *notes, bool details);
 
 /* Appends those messages for standard output. They are wrapped only for a terminal, since scripts
- * search them. A note that the command has announced is left out, unless it is invalid. */
+ * search them. If both outputs go to one place, an announced note is left out unless it is
+ * invalid. */
 void analysis_notes_print(const GPtrArray *notes, bool details, GString *out);
 /* Does the same for standard error, but repeats no announced note, and announces the others. */
 void analysis_notes_announce(const GPtrArray *notes, bool details, GString *out);

@@ -12,7 +12,6 @@
 #include "analysis/base/json.h"
 #include "analysis/figures/plot_draw.h"
 #include "analysis/report/report_html.h"
-#include "analysis/base/samples.h"
 #include "texts.h"                  /* watch_html, watch_css, watch_js: contents of the files */
 
 bool analysis_watchable(analysis_results *r, int64_t run_id)
@@ -110,20 +109,6 @@ static char *data_of(const analysis_subject *subject, const analysis_watch_optio
     return packed(json);
 }
 
-/* Returns the caller's note, which may be NULL, followed by the caveats on the load of these
- * runs. The result is HTML; g_free. */
-static char *note_of(const analysis_subject *t, const char *given)
-{
-    g_autoptr(GString) note = g_string_new(given);
-    const char *estimate = analysis_estimated_load_note(t->results, t->ids);
-    if (estimate)
-        g_string_append_printf(note, " %s.", estimate);
-    if (analysis_abandoned_note(t->results, t->ids))
-        g_string_append(note, " Nodes that have given up their agent count as unserved, but their "
-                              "traffic loads it until the binding expires.");
-    return analysis_html(g_strchug(note->str));
-}
-
 /* Fill in the template watch_html, in which {{name}} stands for a part. */
 static char *fill_page(const char *const parts[][2], size_t n)
 {
@@ -155,7 +140,7 @@ char *analysis_watch(analysis_results *r, const GArray *run_ids,
     if (!still)
         return NULL;
     g_autofree char *data = data_of(subject, options), *title = analysis_html(options->title);
-    g_autofree char *note = note_of(subject, options->note);
+    g_autofree char *note = analysis_html(options->note);
     g_autofree char *losses = still_losses(subject, options);
     if (!analysis_undamaged(r, error))
         return NULL;

@@ -174,7 +174,7 @@ def keys(program: Program) -> list[str]:
 
 
 def labelled_entries(text: str) -> list[str]:
-    """Format `help metrics` or `help losses`: entries with labelled lines, under headings."""
+    """Format a topic such as `help metrics`: entries with labelled lines, under headings."""
     introduction, *paragraphs = paragraphs_of(text)
     page = [prose(" ".join(introduction))]
     level = "##"
@@ -197,6 +197,10 @@ def metrics(program: Program) -> list[str]:
 
 def loss_causes(program: Program) -> list[str]:
     return ["# Causes of packet loss", *labelled_entries(program("help", "losses"))]
+
+
+def notes(program: Program) -> list[str]:
+    return ["# Notes", *labelled_entries(program("help", "notes"))]
 
 
 def schema(program: Program) -> list[str]:
@@ -259,7 +263,7 @@ def main() -> None:
         return subprocess.check_output([binary, *arguments], cwd=TOP, encoding="utf-8")
 
     notice = "<!-- Generated from the program by `make docs`. Do not edit. -->"
-    for page in (commands, keys, metrics, loss_causes, schema, policies, scenarios,
+    for page in (commands, keys, metrics, loss_causes, notes, schema, policies, scenarios,
                  approximations):
         text = "\n\n".join(filter(None, [notice, *page(program)])) + "\n"
         (directory / f"{page.__name__.replace('_', '-')}.md").write_text(text, encoding="utf-8")

@@ -6,6 +6,7 @@
 #include "analysis/base/format.h"
 #include "analysis/base/losses.h"
 #include "analysis/figures/plot.h"
+#include "analysis/notes/catalogue.h"
 #include "models/config/config.h"
 #include "models/measure/metric.h"
 #include "sim/common/say.h"
@@ -57,7 +58,7 @@ static subjects all_subjects(void)
         {"mobility", "list mobility"}, {"traffic", "list traffic"}, {"metrics", "help metrics"},
         {"scenarios", "list scenarios"}, {"keys", "list keys"}, {"figures", "help plot"},
         {"losses", "help losses"}, {"results", "help results"}, {"commands", "help"},
-        {"version", "--version"}};
+        {"notes", "help notes"}, {"version", "--version"}};
     subjects s = {g_ptr_array_new(), g_hash_table_new(g_str_hash, g_str_equal)};
     for (size_t i = 0; i < G_N_ELEMENTS(topics); i++)
         add_subject(&s, topics[i][0], topics[i][1]);
@@ -73,6 +74,9 @@ static subjects all_subjects(void)
         add_subject(&s, analysis_figure_at(i)->name, "help plot");
     for (size_t i = 0; analysis_cause_at(i); i++)
         add_subject(&s, analysis_cause_at(i)->name, "help losses");
+    for (size_t i = 0; analysis_note_kind_at(i); i++)
+        add_subject(&s, analysis_note_kind_at(i)->id,
+                    analysis_print("help %s", analysis_note_kind_at(i)->id));
     return s;
 }
 

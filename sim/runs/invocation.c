@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "analysis/base/programs.h"
+#include "analysis/notes/collect.h"
 #include "models/config/config.h"
 #include "sim/common/code_version.h"
+#include "sim/common/notes.h"
 #include "sim/policy_loader/policy_program.h"
 #include "sim/common/progress.h"
 #include "sim/common/say.h"
@@ -35,7 +37,6 @@ static struct {
     const char *name;           /* the start time, which orders invocations, and a random suffix */
     const char *resumes;        /* the command's name if it resumes; or NULL */
     GSList *programs;           /* program_series */
-    GSList *stored_notes;       /* interned notes of sim_invocation_tell_stored */
 } current;
 
 static const char *invocation_name(void)
@@ -214,15 +215,9 @@ const char *sim_invocation_how_to_continue(void)
 
 void sim_invocation_tell_stored(analysis_results *results, const char *ids)
 {
-    g_autoptr(GPtrArray) notes = analysis_program_notes(results, ids);
-    ANALYSIS_EACH(const char, text, notes) {
-        g_autofree char *line = g_strdup_printf("%s: %s", results->path, text);
-        gpointer note = (gpointer)g_intern_string(line);
-        if (g_slist_find(current.stored_notes, note))
-            continue;           /* the command has opened the file twice */
-        current.stored_notes = g_slist_prepend(current.stored_notes, note);
-        sim_cli_note("%s. To include them, run the scenario again", line);
-    }
+    g_autoptr(GPtrArray) notes = analysis_notes_new();
+    analysis_notes_add_stored(results, ids, notes);
+    sim_cli_tell_notes(notes, true);
 }
 
 /* ---- the command ---------------------------------------------------------------------------- */
@@ -258,7 +253,6 @@ int sim_invocation_end(void)
         code = MAX(code, ended);
     }
     g_slist_free_full(current.programs, free_series);
-    g_slist_free(current.stored_notes);
     memset(&current, 0, sizeof current);
     return code;
 }

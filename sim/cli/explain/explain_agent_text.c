@@ -322,10 +322,9 @@ void sim_explain_agents(const analysis_agent_story *story, GString *out)
     if (advertises && story->rates)
         g_string_append(out, "  advertised: the agent's own estimate of its load, which lags; "
                              "recorded only up to 100 %\n");
-    if (story->abandoned_note && !story->is_sample) {
-        g_string_append(out, "  ");
-        sim_cli_add_words(out, 2, 2, analysis_print("%s.", story->abandoned_note));
-    }
+    if (story->has_abandoned_bindings && !story->is_sample)
+        g_string_append(out, "  nodes: includes bindings that their nodes have abandoned, until "
+                             "these expire\n");
     sim_explain_paragraph(story->takeover_limit, out);
     sim_explain_paragraph(story->attacks, out);
 }
