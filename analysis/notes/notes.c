@@ -64,9 +64,11 @@ void analysis_notes_merge(GPtrArray *notes, const GPtrArray *from)
             note->detail = other->detail;
             note->older_text = other->older_text;
             note->where = other->where;
-        } else if (g_strcmp0(note->where, other->where) != 0) {
-            note->where = NULL;
         }
+        if (!other->where)
+            note->where = NULL;
+        if (other->also_elsewhere || g_strcmp0(note->where, other->where) != 0)
+            note->also_elsewhere = true;
         note->runs += other->runs;
         note->of_runs += other->of_runs;
     }
@@ -145,7 +147,8 @@ static const char *scope_of_note(const analysis_note *note)
         ANALYSIS_EACH(const char, policy, note->policies)
             add_to_scope(scope, policy);
     if (note->where)
-        add_to_scope(scope, note->where);
+        add_to_scope(scope, analysis_print("%s%s", note->where,
+                                           note->also_elsewhere ? " and others" : ""));
     if (note->runs < note->of_runs)
         add_to_scope(scope, analysis_print("%u of %u runs", note->runs, note->of_runs));
     return scope->len > 0 ? analysis_print(" (%s)", scope->str) : "";

@@ -18,6 +18,7 @@ typedef struct analysis_note {
     GPtrArray *policies;        /* the labels of the affected policies; empty if all are affected */
     guint runs, of_runs;        /* affected runs, and all runs of those policies; or both 0 */
     const char *where;          /* such as "traffic.load = 90 %", if it holds only there; or NULL */
+    bool also_elsewhere;        /* it was merged with a note that holds in another place */
 } analysis_note;
 
 /* Returns an empty list, which owns its analysis_note elements. */

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "analysis/notes/notes.h"
 #include "sim/common/code_version.h"
 #include "sim/common/say.h"
 #include "sim/regress/calls.h"
@@ -21,6 +22,7 @@ void sim_regress_outcome_clear(sim_regress_outcome *o)
     g_free(o->folder);
     g_clear_pointer(&o->items, g_ptr_array_unref);
     g_clear_pointer(&o->unused, g_ptr_array_unref);
+    g_clear_pointer(&o->run_notes, g_ptr_array_unref);
     g_clear_pointer(&o->verdicts, g_ptr_array_unref);
     analysis_regress_free(o->compared);
     analysis_regress_free(o->judged);
@@ -304,7 +306,7 @@ int sim_regress_run(sim_regress_purpose purpose, const sim_regress_options *o,
     *outcome = (sim_regress_outcome){
         .purpose = purpose, .options = o, .unused = g_ptr_array_new_with_free_func(g_free),
         .form = o->quick ? SIM_REGRESS_QUICK : o->full ? SIM_REGRESS_FULL : SIM_REGRESS_SHORT,
-        .begun_us = g_get_monotonic_time()};
+        .run_notes = analysis_notes_new(), .begun_us = g_get_monotonic_time()};
     outcome->folder = baselines_folder(outcome);
     int code = check_regress_options(o);
     if (code == SIM_EXIT_DONE)

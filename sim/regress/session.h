@@ -31,6 +31,7 @@ typedef struct sim_regress_outcome {
     analysis_regress *compared; /* the runs of sim_regress_run with their baselines */
     analysis_regress *judged;   /* the same for sim_regress_replicate; NULL if it made no runs */
     GPtrArray *verdicts;        /* analysis_policy_verdict; NULL except in the quick suite */
+    GPtrArray *run_notes;       /* analysis_note: those of the runs that were made */
     size_t runs;
     gint64 begun_us;            /* monotonic time */
 } sim_regress_outcome;

@@ -3,6 +3,7 @@
 #include "sim/regress/step.h"
 
 #include "analysis/base/files.h"
+#include "analysis/notes/collect.h"
 #include "sim/common/progress.h"
 #include "sim/common/say.h"
 #include "sim/regress/provenance.h"
@@ -41,7 +42,31 @@ static bool only_skipped_are_missing(const regress_step *step)
     return step->skipped > 0 && missing == step->skipped && !sim_signals_came();
 }
 
-static bool add_step_results(const regress_step *step, const char *out, GError **error)
+/* The quick suite overloads and breaks its networks on purpose, and the user cannot change them. Of
+ * its notes, only a fault of the policy matters. */
+static void add_part_notes(sim_regress_outcome *outcome, const sim_step_part *part,
+                           analysis_results *results, const int64_t *first_id)
+{
+    g_autoptr(GArray) run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    g_array_append_vals(run_ids, first_id, (guint)part->replications);
+    g_autofree char *ids = analysis_ids(run_ids);
+    const bool is_quick = outcome->form == SIM_REGRESS_QUICK;
+    if (is_quick && !analysis_has_recorded_note(results, ids, "policy-fault"))
+        return;
+    g_autoptr(GPtrArray) notes = analysis_notes_collect(results, ids);
+    for (guint i = notes->len; i-- > 0;) {
+        analysis_note *note = notes->pdata[i];
+        g_ptr_array_add(note->policies, (gpointer)g_intern_string(part->of->label));
+        note->where = g_intern_string(part->item->name);
+        note->runs = note->of_runs = 0;
+        if (is_quick && note->kind != analysis_note_kind_find("policy-fault"))
+            g_ptr_array_remove_index(notes, i);
+    }
+    analysis_notes_merge(outcome->run_notes, notes);
+}
+
+static bool add_step_results(sim_regress_outcome *outcome, const regress_step *step,
+                             const char *out, GError **error)
 {
     g_autoptr(analysis_results) results = analysis_results_open(out, error);
     if (!results)
@@ -53,6 +78,7 @@ static bool add_step_results(const regress_step *step, const char *out, GError *
         at += (guint)part->replications;
         if (!b || part->of->skipped)
             continue;
+        add_part_notes(outcome, part, results, ids);
         if (!analysis_baseline_add(b, results, part->of->label, ids, (size_t)part->replications,
                                    error) ||
             !sim_provenance_note(part->of->plan, b->policies->pdata[b->policies->len - 1], error))
@@ -81,7 +107,8 @@ static int run_step_into(sim_regress_outcome *outcome, const GArray *parts,
     if (code != SIM_EXIT_DONE && !only_skipped_are_missing(&step))
         return code;
     GError *error = NULL;
-    return add_step_results(&step, out, &error) ? SIM_EXIT_DONE : sim_cli_failure(NULL, error);
+    return add_step_results(outcome, &step, out, &error) ? SIM_EXIT_DONE
+                                                         : sim_cli_failure(NULL, error);
 }
 
 int sim_step_run(sim_regress_outcome *outcome, const GArray *parts, sim_step_failure on_failure)
