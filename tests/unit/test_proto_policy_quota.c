@@ -75,20 +75,28 @@ Test(proto_policy_quota, the_number_is_the_share_by_capacity)
     stays(&b);
 }
 
-Test(proto_policy_quota, to_the_most_room_and_among_equals_at_random)
+/* How many of 4,000 decisions choose this agent. */
+static unsigned times_chosen(bench *b, uint32_t peer)
+{
+    unsigned n = 0;
+    for (int i = 0; i < 4000; i++) {
+        mip6_choice c = look(b);
+        cr_assert_eq(c.branch, MIP6_BRANCH_QUOTA);
+        n += c.peer == peer;
+    }
+    return n;
+}
+
+Test(proto_policy_quota, targets_are_drawn_in_proportion_to_their_vacancies)
 {
     bench b;
-    setup(&b, 120, 60);
-    add(&b, 10, 1000);
-    add(&b, 3, 1000);
+    setup(&b, 120, 60);         /* 30 each */
     add(&b, 20, 1000);
-    goes_to(&b, 1);
-    b.peers[0].mn_count = 3;
-    unsigned n[MAX_PEERS] = {0};
-    for (int i = 0; i < 2000; i++)
-        n[look(&b).peer]++;
-    cr_assert_eq(n[0] + n[1], 2000);
-    cr_assert(n[0] > 900 && n[1] > 900, "%u %u", n[0], n[1]);
+    add(&b, 0, 1000);
+    add(&b, 30, 1000);
+    cr_assert_float_eq((double)times_chosen(&b, 0), 1000, 100);
+    cr_assert_float_eq((double)times_chosen(&b, 1), 3000, 100);
+    cr_assert_eq(times_chosen(&b, 2), 0);
 }
 
 Test(proto_policy_quota, no_more_than_the_room_until_the_next_report)
@@ -97,13 +105,23 @@ Test(proto_policy_quota, no_more_than_the_room_until_the_next_report)
     setup(&b, 90, 60);
     add(&b, 20, 1000)->sent_count = 9;
     add(&b, 25, 1000);
-    goes_to(&b, 0);
+    cr_assert_gt(times_chosen(&b, 0), 0);
     b.peers[0].sent_count = 10;
-    goes_to(&b, 1);
+    cr_assert_eq(times_chosen(&b, 0), 0);
     b.peers[1].sent_count = 5;
     stays(&b);
     b.peers[0].sent_count = 0;
     goes_to(&b, 0);
+}
+
+Test(proto_policy_quota, nodes_that_were_told_to_leave_do_not_count)
+{
+    bench b;
+    setup(&b, 60, 32);
+    add(&b, 10, 1000)->unanswered = 1;
+    goes_to(&b, 0);
+    b.peers[0].unanswered = 2;
+    stays(&b);
 }
 
 Test(proto_policy_quota, who_is_no_target)
@@ -122,7 +140,7 @@ Test(proto_policy_quota, without_a_capacity_all_are_equal)
 {
     bench b;
     setup(&b, 100, 34);
-    add(&b, 30, 9000);
+    add(&b, 33, 9000);
     add(&b, 10, 0);
     goes_to(&b, 1);             /* 33 each */
     b.view.mn_count = 33;
