@@ -416,6 +416,35 @@ Test(fit, seconds_without_events_are_idle)
     gives(text->str, (sim_fit_request){.repeats = SIM_REPEATS_ADD}, 1, "irregular");
 }
 
+/* Each second has one burst of 20 packets, which is 0.24 Mbit/s; one second has three bursts. */
+static char *packet_log(int seconds, bool has_equal_gaps)
+{
+    GString *text = g_string_new("time,packet_size\n");
+    for (int s = 0; s < seconds; s++) {
+        int us = s * 7919 % 500000;
+        for (int i = 0; i < (s == 100 ? 60 : 20); i++) {
+            us += has_equal_gaps ? 12 : 2 + (7 * i + s) % 11;
+            g_string_append_printf(text, "%d.%06d,1500\n", FIT_MIDNIGHT + s, us);
+        }
+    }
+    return g_string_free(text, FALSE);
+}
+
+Test(fit, a_packet_log_is_summed_by_the_second)
+{
+    const sim_fit_request request = {STATED_VOLUME(1, "B"), COLUMNS(ROLE(RATE, "packet_size")),
+                                     .repeats = SIM_REPEATS_ADD};
+    for (int has_equal_gaps = 0; has_equal_gaps < 2; has_equal_gaps++) {
+        g_autofree char *text = packet_log(300, has_equal_gaps);
+        g_autoptr(sim_fit_result) fit = fits(text, request, 0.24, "irregular");
+        const char *peak = strstr(fit->texts->report->str, "peak");
+        cr_assert_float_eq(g_ascii_strtod(peak + strlen("peak"), NULL), 720, 1, "%s", peak);
+    }
+    /* A log that is shorter than a bin still has its own length: 20 packets within 228 us. */
+    g_autofree char *burst = packet_log(1, true);
+    gives(burst, request, 20 * 1500 * 8 / 228.0, "less than an hour");
+}
+
 static double granted(int column, int seconds)
 {
     return fmin(noisy(0, seconds), column == 0 ? INFINITY : 60);

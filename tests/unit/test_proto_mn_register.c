@@ -342,6 +342,19 @@ Test(proto_mn_register, final_statuses_go_to_the_next_agent)
     }
 }
 
+Test(proto_mn_register, after_a_pause_no_agent_is_skipped)
+{
+    attach(&w, "coa1");
+    feed_dhaad(&w, "ha1", dhaad_id(&w), "ha1 ha2");
+    feed_ba(&w, "ha1", MIP6_STATUS_RESOURCES, 1, 0);
+    feed_ba(&w, "ha2", MIP6_STATUS_RESOURCES, 2, 0);
+    advance(&w, 10 * SEC);
+    feed_dhaad(&w, "ha1", dhaad_id(&w), "ha2 ha1");
+    const char *chart = take(&w);
+    cr_assert(g_str_has_suffix(chart,
+        "10 binding-update coa1>ha2 #3 lifetime=120 HA hoa alt=coa1\n"), "%s", chart);
+}
+
 /* 128, 136 to 138, 174 and unknown ones may pass: the schedule goes on. */
 Test(proto_mn_register, passing_statuses_keep_the_schedule)
 {

@@ -253,6 +253,12 @@ class Cases:
                      "max-timeout=8 s", "failure-detection=3 s", "dhaad-timeout=1 s",
                      "dhaad-retries=2", "dhaad-again=5 s", "deregister-retries=1",
                      "old-agent-time=5 s")),
+            "setup time": f"{PRIORITY}; home-link.dad=rfc; {mn}.setup-time=2 s",
+            # Without heartbeats, the phases of the refreshes decide the loss.
+            "refresh phases": joined(
+                PRIORITY, crash, "traffic.load=60 %",
+                keys(mn, "lifetime=40 s", "max-timeout=2 s", "failure-detection=0 s",
+                     "refresh-phase=random")),
             "neighbour cache": f"{crash}; " + keys(
                 "home-link", "reachable-time=10 s", "delay-first-probe=2 s", "retrans-timer=0.5 s",
                 "probes=2", "resolution-queue=20 packets"),
