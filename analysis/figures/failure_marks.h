@@ -13,6 +13,5 @@
 const char *analysis_plot_failure_word(analysis_plot *plot);
 /* Draws the lines of a run in the following panels, in place of those of the previous run. */
 void analysis_plot_mark_failures(analysis_plot *plot, int64_t run_id);
-/* Does the same for the attacks between from_s and to_s. The label of the time axis explains these
- * lines, and the caption names each attack. */
+/* Does the same for the attacks between from_s and to_s. The caption names each attack. */
 void analysis_plot_mark_attacks(analysis_plot *plot, int64_t run_id, double from_s, double to_s);

@@ -91,6 +91,12 @@ bool analysis_has_history(analysis_results *r, int64_t run_id)
     return analysis_any(r, "SELECT 1 FROM node_service WHERE run_id = %" G_GINT64_FORMAT, run_id);
 }
 
+bool analysis_has_redundancy(analysis_results *r, int64_t run_id)
+{
+    return analysis_any(r, "SELECT 1 FROM run_param WHERE run_id = %" G_GINT64_FORMAT " AND key ="
+                           " 'system.kind' AND value IN ('haha', 'active-standby')", run_id);
+}
+
 const char *analysis_all_outages_sql(analysis_results *r)
 {
     return analysis_print(

@@ -16,6 +16,8 @@ typedef struct analysis_stay {
 
 /* Has the run recorded each node's service ([record] node-history)? Otherwise only events tell. */
 bool analysis_has_history(analysis_results *results, int64_t run_id);
+/* Redundant agents take nodes over without an event. */
+bool analysis_has_redundancy(analysis_results *results, int64_t run_id);
 /* Earlier releases recorded the end of a session only with [record] node-history. */
 bool analysis_lacks_session_ends(analysis_results *results, int64_t run_id);
 

@@ -27,8 +27,8 @@ static void draw(analysis_plot *p)
         return;
     }
     analysis_plot_legend(p, p->labels, (int)n);
-    analysis_plot_labelled_panel(p, ANALYSIS_WHOLE_WIDTH, 300, "signalling, kB per node-hour",
-                                 analysis_plot_tic_room(most));
+    analysis_plot_labelled_panel(p, ANALYSIS_WHOLE_WIDTH, analysis_plot_height(p, 300),
+                                 "signalling, kB per node-hour", analysis_plot_tic_room(most));
     analysis_plot_range(p, 'y', most);
     analysis_plot_add(p, "set xrange [-1:%u]; unset xtics; set boxwidth 0.8", n);
     g_string_append(p->script, "plot ");

@@ -31,7 +31,7 @@ static const struct {
      "`mip6sim bless --reason TEXT` updates the baselines"},
     {"--(speed|fps|rate)", "watch", "the page has a control for its speed"},
     {"--(title|[xy]-?(label|range|lim|scale|min|max)|log-?([xy]|scale)?|colou?rs?|font.*|"
-     "(no-)?legend|dpi|style|grid|from|to|height)", "plot",
+     "(no-)?legend|dpi|style|grid)", "plot",
      "edit NAME.gp beside the figure, and run `gnuplot NAME.gp`"},
     {"--replications?", "explain", "--run N selects a run of a results file by its run_id"},
     {"--list", "plot", "the help lists the figures"},

@@ -1,0 +1,52 @@
+/* See placeholders.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/figures/placeholders.h"
+
+#include "analysis/base/format.h"
+#include "analysis/figures/node_service.h"
+
+void analysis_plot_placeholder(analysis_plot *p, const char *name, const char *columns)
+{
+    analysis_plot_block(p, name, analysis_print("%s\n# placeholder", columns));
+}
+
+/* Do the events of a group's run tell which agent has a node? */
+static bool follows_nodes(analysis_plot *p, guint g)
+{
+    const int64_t run_id = analysis_plot_run(p, g);
+    return !analysis_has_redundancy(p->results, run_id) &&
+           !analysis_stays_unknown(p->results, run_id) &&
+           !analysis_lacks_session_ends(p->results, run_id);
+}
+
+/* Such a run had a second count of its nodes, for the comparison with runs that tell less. */
+static bool had_second_count(analysis_plot *p, guint g)
+{
+    bool all_follow = true;
+    for (guint k = 0; k < p->shown; k++)
+        all_follow = all_follow && follows_nodes(p, k);
+    return !all_follow && follows_nodes(p, g) &&
+           analysis_any(p->results, "SELECT 1 FROM failure WHERE kind <> 'leave' AND run_id = %"
+                        G_GINT64_FORMAT, analysis_plot_run(p, g));
+}
+
+/* A run with failures had a lane of losses if any panel lost a packet within the window. */
+static bool had_loss_lane(analysis_plot *p, guint g, analysis_time_range window)
+{
+    g_autofree char *runs = analysis_plot_run_ids(p);
+    return analysis_has_table(p->results, "failure_traffic") &&
+           analysis_any(p->results, "SELECT 1 FROM failure_traffic WHERE run_id = %"
+                        G_GINT64_FORMAT, analysis_plot_run(p, g)) &&
+           analysis_any(p->results, "SELECT 1 FROM failure_traffic WHERE run_id IN (%s)"
+                        " AND lost_packets > 0 AND t_ns > %.0f AND t_ns < %.0f", runs,
+                        1e9 * window.from_s, 1e9 * (window.to_s + 1));
+}
+
+void analysis_plot_lane_placeholders(analysis_plot *p, guint g, analysis_time_range window,
+                                     bool has_unserved)
+{
+    if (has_unserved && had_second_count(p, g))
+        analysis_plot_placeholder(p, "those that all panels count", "from-s to-s nodes");
+    if (had_loss_lane(p, g, window))
+        analysis_plot_placeholder(p, "packets lost", "from-s to-s packets");
+}
