@@ -55,6 +55,18 @@ static bool has_more_traffic(const analysis_comparison *c, guint policy)
     return more > MORE_TRAFFIC * gap;
 }
 
+/* An unlimited queue loses nothing, so the excess backlog of static DHAAD counts against it. */
+static bool loses_more_than_static(const analysis_comparison *c, guint policy)
+{
+    const analysis_compare_side own = {c, policy}, plain = {c, static_dhaad_of(c)};
+    g_autofree double *excess = g_new(double, c->pairs->len);
+    for (guint i = 0; i < c->pairs->len; i++)
+        excess[i] = analysis_compare_run_value(&own, i, "loss_ratio") -
+                    analysis_compare_run_value(&plain, i, "loss_ratio") -
+                    fmax(analysis_queued_share(&plain, i) - analysis_queued_share(&own, i), 0);
+    return analysis_mean_exceeds(c, excess, LOSS);
+}
+
 /* With downloads, peak loads say little: senders may fill the capacity that balancing frees. */
 static bool has_way(const analysis_comparison *c)
 {
@@ -70,8 +82,7 @@ bool analysis_compare_way(const analysis_comparison *c, guint policy, analysis_w
     measure_way(c, analysis_compare_metric(c, "peak_load")->cells[policy].values, out);
     /* Check the losses even if the share is unknown: a policy that serves hardly any node has runs
      * without a peak load. */
-    out->lossy = !(out->known && out->share <= 0) &&
-                 analysis_loses_more(c, static_dhaad_of(c), policy, LOSS);
+    out->lossy = !(out->known && out->share <= 0) && loses_more_than_static(c, policy);
     out->busier = out->known && !out->lossy && has_more_traffic(c, policy);
     out->known = out->known && !out->lossy && !out->busier;
     return out->n > 0;

@@ -14,9 +14,9 @@ typedef struct analysis_fluid_check {
 void analysis_fluid_check_clear(analysis_fluid_check *check);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(analysis_fluid_check, analysis_fluid_check_clear)
 
-/* The first part of the verdict that is so close that the errors of fluid mode could change it,
- * such as "the difference of fair in loss"; or NULL. Do not free it. */
-const char *analysis_fluid_close_part(const analysis_comparison *c);
+/* The first policy whose verdicts are so close that the errors of fluid mode could change them; or
+ * NULL. */
+const char *analysis_fluid_close_policy(const analysis_comparison *c);
 
 /* These are for a comparison that has a `check`. It passes if the packet-level runs contradict no
  * verdict, and no value is significantly outside its tolerance. */

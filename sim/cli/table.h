@@ -17,10 +17,11 @@ void sim_text_table_add(sim_text_table *table, char *text);
 void sim_text_table_next_row(sim_text_table *table);
 /* Append a row that has only this text, which spans all columns. Takes ownership of the text. */
 void sim_text_table_add_title(sim_text_table *table, char *text);
-/* Spread long headings over several lines, so that more columns fit. Call it after all rows. */
-void sim_text_table_fold_headings(sim_text_table *table);
+/* If standard output is a terminal, use its width, and spread long headings over several lines so
+ * that more columns fit. Call it after all rows. */
+void sim_text_table_fit_terminal(sim_text_table *table);
 
-/* If the columns do not fit 80 characters, print several blocks, each with the left columns. */
+/* If the columns do not fit the width, print several blocks, each with the left columns. */
 void sim_text_table_print(const sim_text_table *table, GString *out);
 
 /* Append the number of runs and the mean of each metric (NULL at the end), or their headings. */

@@ -1,0 +1,35 @@
+/* Shared by the files that print comparisons as text. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/compare/compare_private.h"
+
+enum { ANALYSIS_LABEL_WIDTH = 28 };
+
+typedef struct analysis_text_page {
+    const analysis_comparison *c;
+    const analysis_style *style;
+    GString *out;
+    bool marks_doubts;                  /* mark undecided differences and withheld verdicts */
+    const analysis_metric_row *above;   /* metric of the row above, as for all nodes */
+} analysis_text_page;
+
+/* Appends the first column of a row. */
+void analysis_put_row_label(GString *out, const char *text);
+void analysis_put_metric_name(analysis_text_page *p, const analysis_compared *m);
+/* "✓ 3.02 %": the mean with its marks. g_free. */
+char *analysis_cell_text(const analysis_text_page *p, const analysis_compared *m, guint policy);
+
+/* Does the first table of this page have a row for the metric? */
+bool analysis_is_in_main_table(const analysis_text_page *p, const analysis_compared *m);
+/* Has the metric a value to show under any of the policies from..to-1, or under the baseline? */
+bool analysis_has_shown_values(const analysis_text_page *p, const analysis_compared *m, guint from,
+                               guint to);
+
+/* Appends the lines of c->selection. */
+void analysis_put_selection(const analysis_text_page *p);
+/* Explains the marks in the tables of these comparisons, which begin at `start` in p->out. */
+void analysis_put_table_legend(const analysis_text_page *p, const GPtrArray *comparisons,
+                               gsize start);
+/* Appends what --details adds below the tables of means. */
+void analysis_put_details(analysis_text_page *p);

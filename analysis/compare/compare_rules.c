@@ -1,0 +1,158 @@
+/* The three rules that withhold a verdict. See analysis_rule.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/compare/compare_private.h"
+
+/* ---- unserved demand ------------------------------------------------------------------------ */
+
+bool analysis_mean_exceeds(const analysis_comparison *c, const double *excess, double least)
+{
+    g_autofree double *known = g_new(double, c->pairs->len);
+    guint n = 0;
+    for (guint i = 0; i < c->pairs->len; i++)
+        if (!isnan(excess[i]))
+            known[n++] = excess[i];
+    const analysis_sample s = analysis_sample_of(known, n);
+    const analysis_interval interval = analysis_skewed_interval(&s, c->level);
+    const bool is_significant = c->pairs->len == 1 || (interval.known && interval.low > 0);
+    return n > 0 && is_significant && s.mean > least;
+}
+
+double analysis_queued_share(const analysis_compare_side *side, guint pair)
+{
+    return fmax(analysis_compare_run_value(side, pair, "in_flight_packets") /
+                analysis_compare_run_value(side, pair, "sent_packets"), 0);
+}
+
+/* A measure of the demand that one run left unserved, or NAN. `of_class` is "" or "@CLASS". */
+typedef double unserved_measure(const analysis_compare_side *side, guint pair,
+                                const char *of_class);
+
+static double class_value(const analysis_compare_side *side, guint pair, const char *name,
+                          const char *of_class)
+{
+    g_autofree char *full_name = g_strconcat(name, of_class, NULL);
+    return analysis_compare_run_value(side, pair, full_name);
+}
+
+/* An unlimited queue loses nothing, however little it delivers, so queued packets count too. */
+static double undelivered_share(const analysis_compare_side *side, guint pair, const char *of_class)
+{
+    return class_value(side, pair, "loss_ratio", of_class) + analysis_queued_share(side, pair);
+}
+
+static double unfinished_share(const analysis_compare_side *side, guint pair, const char *of_class)
+{
+    const double unfinished = class_value(side, pair, "downloads_unfinished", of_class);
+    return unfinished / (unfinished + class_value(side, pair, "downloads", of_class));
+}
+
+static double never_served_count(const analysis_compare_side *side, guint pair,
+                                 const char *of_class)
+{
+    return class_value(side, pair, "never_served_nodes", of_class);
+}
+
+/* Is the measure significantly higher on one side, by more than `negligible` and by more than
+ * ANALYSIS_TRIFLE_PERCENT? */
+static bool has_more_unserved(const analysis_compare_side *side, const analysis_compare_side *other,
+                              unserved_measure *measure, const char *of_class, double negligible)
+{
+    const guint n = side->c->pairs->len;
+    g_autofree double *excess = g_new(double, n);
+    double others_mean = 0;
+    for (guint i = 0; i < n; i++) {
+        const double others = measure(other, i, of_class);
+        excess[i] = measure(side, i, of_class) - others;
+        others_mean += isnan(others) ? 0 : others / n;
+    }
+    return analysis_mean_exceeds(side->c, excess,
+                                 fmax(negligible, ANALYSIS_TRIFLE_PERCENT / 100.0 * others_mean));
+}
+
+/* Elastic traffic retransmits its lost packets, so only its unfinished downloads are unserved. */
+static bool delivers_less(const analysis_compare_side *side, const analysis_compare_side *other,
+                          const char *of_class)
+{
+    return !side->c->only_elastic &&
+           has_more_unserved(side, other, undelivered_share, of_class,
+                             analysis_metric_row_find("loss_ratio")->negligible);
+}
+
+static bool serves_less(const analysis_compare_side *side, const analysis_compare_side *other,
+                        const char *of_class)
+{
+    /* Every run ends with some downloads in progress. */
+    static const double FEW_DOWNLOADS = 0.01;
+    return delivers_less(side, other, of_class) ||
+           has_more_unserved(side, other, unfinished_share, of_class, FEW_DOWNLOADS) ||
+           has_more_unserved(side, other, never_served_count, of_class,
+                             analysis_metric_row_find("never_served_nodes")->negligible);
+}
+
+bool analysis_delivers_less(const analysis_comparison *c, guint policy, guint other)
+{
+    return delivers_less(&(analysis_compare_side){c, policy}, &(analysis_compare_side){c, other},
+                         "");
+}
+
+/* ---- the rules ------------------------------------------------------------------------------ */
+
+static bool breaks_service_rule(const analysis_comparison *c, const analysis_compared *m,
+                                guint winner, guint loser)
+{
+    /* A policy's better service does not excuse what it costs. */
+    if (winner == 0 && m->row->role == ANALYSIS_COST)
+        return false;
+    const analysis_compare_side side = {c, winner}, other = {c, loser};
+    return serves_less(&side, &other, "") ||
+           (m->row->of_class && serves_less(&side, &other, strchr(m->name, '@')));
+}
+
+/* A benefit has no value in the worst runs, such as those whose load never settled. A cost has none
+ * if it never arose. */
+static bool lacks_values(const analysis_compared *m, guint winner, guint loser)
+{
+    const analysis_cell *cell = &m->cells[winner];
+    return m->row->role != ANALYSIS_COST &&
+           cell->sample.n + cell->eventless < m->cells[loser].sample.n;
+}
+
+const char *analysis_invalidating_note(const analysis_compared *m, guint a, guint b)
+{
+    return m->cells[a].invalid_note ? m->cells[a].invalid_note : m->cells[b].invalid_note;
+}
+
+analysis_rule analysis_rule_against(const analysis_comparison *c, const analysis_compared *m,
+                                    guint winner, guint loser)
+{
+    if (analysis_invalidating_note(m, winner, loser))
+        return ANALYSIS_RULE_INVALID;
+    if (breaks_service_rule(c, m, winner, loser))
+        return ANALYSIS_RULE_SERVICE;
+    /* If higher is better, a lower bound understates the winner's lead, but not the loser's. */
+    const bool is_bound = m->cells[m->better > 0 ? loser : winner].accuracy.lower_bound;
+    return is_bound || lacks_values(m, winner, loser) ? ANALYSIS_RULE_BOUND : ANALYSIS_NO_RULE;
+}
+
+const char *analysis_rule_reason(const analysis_comparison *c, const analysis_compared *m,
+                                 analysis_rule rule, guint winner, guint loser)
+{
+    switch (rule) {
+    case ANALYSIS_RULE_INVALID:
+        return analysis_print("the comparison is invalid (%s)",
+                              analysis_invalidating_note(m, winner, loser));
+    case ANALYSIS_RULE_SERVICE:
+        return analysis_print("%s leaves more demand unserved", c->policies[winner]);
+    case ANALYSIS_RULE_BOUND:
+        return lacks_values(m, winner, loser)
+            ? analysis_print("%s has a value in fewer runs", c->policies[winner])
+            : analysis_print("only a lower bound is known for %s",
+                             c->policies[m->better > 0 ? loser : winner]);
+    default:
+        return NULL;
+    }
+}

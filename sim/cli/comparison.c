@@ -1,0 +1,61 @@
+/* See comparison.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/cli/comparison.h"
+
+#include <unistd.h>
+
+#include "analysis/base/choice.h"
+#include "analysis/base/key_title.h"
+#include "analysis/notes/print.h"
+
+analysis_style sim_comparison_style(bool details)
+{
+    return (analysis_style){
+        .colour = analysis_takes_escapes(STDOUT_FILENO) && !g_getenv("NO_COLOR"),
+        .unicode = analysis_unicode_terminal(),
+        .brief = !details,
+        .columns = analysis_terminal_columns(STDOUT_FILENO),
+    };
+}
+
+void sim_comparison_notes(const analysis_comparison *c, bool details, GString *out)
+{
+    g_autoptr(GPtrArray) notes = analysis_compare_notes(c, details);
+    g_autoptr(GString) text = g_string_new(NULL);
+    analysis_notes_print(notes, details, text);
+    if (text->len > 0)
+        g_string_append_printf(out, "\n%s", text->str);
+}
+
+GPtrArray *sim_swept_keys(analysis_results *results, const GArray *run_ids, bool mix)
+{
+    g_autofree char *ids = analysis_ids(run_ids);
+    GPtrArray *keys = analysis_texts(results,
+        "SELECT DISTINCT key FROM sweep_point JOIN run USING (run_id) WHERE run_id IN (%s)"
+        " GROUP BY key, iif(%d OR " ANALYSIS_SELECTS_POLICY ", policy, NULL)"
+        " HAVING count(DISTINCT value) > 1 ORDER BY key", ids, mix);
+    g_ptr_array_add(keys, NULL);
+    return keys;
+}
+
+char *sim_swept_words(analysis_results *results, const GArray *run_ids, const GPtrArray *keys)
+{
+    g_autofree char *ids = analysis_ids(run_ids);
+    GString *text = g_string_new(NULL);
+    for (guint i = 0; keys->pdata[i]; i++) {
+        g_autofree char *words = analysis_key_words(results, ids, keys->pdata[i]);
+        g_string_append_printf(text, "%s%s", i > 0 ? ", " : "", words);
+    }
+    return g_string_free(text, FALSE);
+}
+
+void sim_compared_points_text(const GPtrArray *points, const char *x, bool details, GString *out)
+{
+    const analysis_style style = sim_comparison_style(details);
+    const analysis_comparison *first = ((const analysis_point *)points->pdata[0])->c;
+    if (points->len == 1)
+        analysis_compare_text(first, &style, out);
+    else
+        analysis_points_text(points, x, &style, out);
+    sim_comparison_notes(first, details, out);
+}

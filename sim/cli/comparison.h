@@ -1,0 +1,19 @@
+/* What `compare` and `sweep` share in printing comparisons.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/compare/compare.h"
+
+/* The style that suits standard output. */
+analysis_style sim_comparison_style(bool details);
+/* Appends the notes that follow the table, after an empty line. */
+void sim_comparison_notes(const analysis_comparison *c, bool details, GString *out);
+
+/* The keys whose values distinguish the points of these runs, followed by NULL. With `mix`, a key
+ * does not count if each policy has only one value of it. */
+GPtrArray *sim_swept_keys(analysis_results *results, const GArray *run_ids, bool mix);
+/* Those keys in words: "number of home agents, offered load". Free the text with g_free. */
+char *sim_swept_words(analysis_results *results, const GArray *run_ids, const GPtrArray *keys);
+/* Appends the table of a sweep and its notes. `x` is the text of sim_swept_words. */
+void sim_compared_points_text(const GPtrArray *points, const char *x, bool details, GString *out);
