@@ -7,6 +7,8 @@
 
 enum { COLUMN_GAP = 2, GROUP_GAP = 2 };
 
+typedef char *column_cell;
+
 /* The columns of one metric, which stay together. */
 typedef struct column_group {
     const char *heading;
@@ -34,7 +36,7 @@ static int point_column_width(char *const *cells)
 static int sum_of_column_widths(const column_group *group)
 {
     int width = 0;
-    ANALYSIS_EACH(char *, cells, group->columns)
+    ANALYSIS_EACH(column_cell, cells, group->columns)
         width += point_column_width(cells);
     return width;
 }
@@ -122,7 +124,7 @@ static void put_column_groups(const column_group *groups, guint n, const GPtrArr
         for (const column_group *group = groups; group < groups + n; group++) {
             g_string_append_printf(out, "%*s",
                                    column_group_width(group) - sum_of_column_widths(group), "");
-            ANALYSIS_EACH(char *, cells, group->columns)
+            ANALYSIS_EACH(column_cell, cells, group->columns)
                 analysis_format_right(out, cells[row], point_column_width(cells));
         }
         g_string_append_c(out, '\n');

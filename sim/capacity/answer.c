@@ -108,8 +108,17 @@ const char *capacity_named_value(const capacity_question *q, const char *value)
     return analysis_print("%s = %s", q->key, value);
 }
 
-/* "5 or more agents are probably enough", "no number of agents from 2 to 4 is enough". The first
- * clause of an answer also says whether its number includes the failed agents. */
+/* The first clause of an answer states the requirements, and a later one refers to them. */
+static const char *requirements_in_clause(const capacity_policy *p, bool is_first)
+{
+    if (!is_first || p->requirements->len == 0)
+        return p->requirements->len > 1 ? "the requirements" : "the requirement";
+    g_autofree char *text = capacity_requirements_text(p->requirements);
+    return g_intern_string(text);
+}
+
+/* "5 or more agents are probably enough to meet loss_ratio<1 %". The first clause of an answer also
+ * says whether its number includes the failed agents. */
 static void put_agents_clause(const capacity_question *q, const capacity_policy *p, bool is_first,
                               GString *out)
 {
@@ -128,20 +137,23 @@ static void put_agents_clause(const capacity_question *q, const capacity_policy 
         g_string_append_printf(out, "%s %s%s %s %s%senough", values, counted_agents(q, is_one),
                                counted, is_one ? "is" : "are", probably,
                                p->stated.found ? "" : "not ");
+    if (is_first && p->requirements->len > 0)
+        g_string_append_printf(out, " to meet %s", requirements_in_clause(p, true));
 }
 
-/* "traffic.load up to 80 % meets the requirement". */
-static void put_key_clause(const capacity_question *q, const capacity_policy *p, GString *out)
+/* "traffic.load up to 80 % meets loss_ratio<1 %". */
+static void put_key_clause(const capacity_question *q, const capacity_policy *p, bool is_first,
+                           GString *out)
 {
     const capacity_range *r = &p->stated;
     const char *probably = capacity_is_firm_answer(p, r) ? "" : "probably ";
-    const char *plural = p->requirements->len > 1 ? "s" : "";
+    const char *required = requirements_in_clause(p, is_first);
     const guint end = q->values->len - 1;
     const char *first = capacity_value(q, r->found ? r->first : 0);
     const char *last = capacity_value(q, r->found ? r->last : end);
     if (!r->found && end == 0) {
-        g_string_append_printf(out, "%s = %s %sdoes not meet the requirement%s", q->key, first,
-                               probably, plural);
+        g_string_append_printf(out, "%s = %s %sdoes not meet %s", q->key, first, probably,
+                               required);
         return;
     }
     if (!r->found)
@@ -154,7 +166,7 @@ static void put_key_clause(const capacity_question *q, const capacity_policy *p,
         g_string_append_printf(out, "%s%s = %s ", end > 0 ? "only " : "", q->key, first);
     else
         g_string_append_printf(out, "every %s from %s to %s ", q->key, first, last);
-    g_string_append_printf(out, "%smeets the requirement%s", r->found ? probably : "", plural);
+    g_string_append_printf(out, "%smeets %s", r->found ? probably : "", required);
 }
 
 static const capacity_policy *search_of_year(const GPtrArray *years, guint year, guint policy,
@@ -203,7 +215,7 @@ static void put_years_clauses(const GPtrArray *years, guint policy, bool after_c
         else if (capacity_varies_agents(q))
             put_agents_clause(q, shown, after_crash, out);
         else
-            put_key_clause(q, shown, out);
+            put_key_clause(q, shown, after_crash, out);
         if (q->grows)
             put_span_of_years(first, end - 1, out);
     }

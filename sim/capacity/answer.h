@@ -11,8 +11,8 @@ char *capacity_requirements_text(const GPtrArray *requirements);
 /* "Which home-agents.count satisfies loss_ratio<1 %?" */
 char *capacity_question_text(const capacity_question *question);
 
-/* The answer for a policy: "2 anchors per site are enough this year and next, also after a crash.
- * Limit: bit rate; the busiest anchor is at 86 % after the crash of barcelona." */
+/* The answer for a policy: "2 anchors per site are enough to meet loss_ratio<1 %, also after a
+ * crash. Limit: bit rate; the busiest anchor is at 86 % after the crash of barcelona." */
 char *capacity_summary(const GPtrArray *years, guint policy);
 /* Values in a few words: "5 or more", "none". */
 char *capacity_range_text(const capacity_question *question, const capacity_range *range);

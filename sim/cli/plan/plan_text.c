@@ -122,12 +122,11 @@ static void put_values_tried(const capacity_study *s, analysis_results *results,
     const capacity_question *q = &s->question;
     g_autoptr(GPtrArray) metrics = capacity_required_metrics(q);
     g_autoptr(sim_text_table) table = tries_table_new(q);
-    g_autofree char *requirements = capacity_requirements_text(q->requirements);
     sim_text_table_add(table, g_strdup("satisfied"));
     sim_point_headings(table, (const char *const *)metrics->pdata);
     if (!requires_busiest_load(q))
         sim_text_table_add(table, g_strconcat("busiest ", capacity_noun(q), NULL));
-    g_string_append_printf(out, "\nValues tried for %s\n", requirements);
+    g_string_append(out, "\nValues tried\n");
     put_tries_table(table, s->years, results, add_verdict_cells, out);
     g_autofree char *footnote = capacity_table_remark(s->years);
     if (footnote)
