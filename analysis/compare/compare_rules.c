@@ -21,7 +21,7 @@ bool analysis_mean_exceeds(const analysis_comparison *c, const double *excess, d
     return n > 0 && is_significant && s.mean > least;
 }
 
-double analysis_queued_share(const analysis_compare_side *side, guint pair)
+double analysis_backlog_share(const analysis_compare_side *side, guint pair)
 {
     return fmax(analysis_compare_run_value(side, pair, "in_flight_packets") /
                 analysis_compare_run_value(side, pair, "sent_packets"), 0);
@@ -41,7 +41,7 @@ static double class_value(const analysis_compare_side *side, guint pair, const c
 /* An unlimited queue loses nothing, however little it delivers, so queued packets count too. */
 static double undelivered_share(const analysis_compare_side *side, guint pair, const char *of_class)
 {
-    return class_value(side, pair, "loss_ratio", of_class) + analysis_queued_share(side, pair);
+    return class_value(side, pair, "loss_ratio", of_class) + analysis_backlog_share(side, pair);
 }
 
 static double unfinished_share(const analysis_compare_side *side, guint pair, const char *of_class)

@@ -63,7 +63,7 @@ static bool loses_more_than_static(const analysis_comparison *c, guint policy)
     for (guint i = 0; i < c->pairs->len; i++)
         excess[i] = analysis_compare_run_value(&own, i, "loss_ratio") -
                     analysis_compare_run_value(&plain, i, "loss_ratio") -
-                    fmax(analysis_queued_share(&plain, i) - analysis_queued_share(&own, i), 0);
+                    fmax(analysis_backlog_share(&plain, i) - analysis_backlog_share(&own, i), 0);
     return analysis_mean_exceeds(c, excess, LOSS);
 }
 
