@@ -72,18 +72,25 @@ static const char *pool_text(const load_figure *f, const analysis_pool *pool)
     return pool->site ? analysis_print("%s, %s", pool->site, capacity) : capacity;
 }
 
+/* Labels are rotated if one would touch its neighbour, or reach far beyond its panel. */
 static int upright_length(const analysis_plot *p, const load_layout *l)
 {
     int longest = 0;
     bool crowded = false;
-    for (guint i = 0; i < l->n; i++)
+    for (guint i = 0; i < l->n; i++) {
+        const double bar = l->width / column_at(l, i)->span;
+        double x = 1, free_from = -GAP / 4.0;
         ANALYSIS_EACH(const analysis_pool, pool, column_at(l, i)->d->pools) {
-            const double room = (pool->size + l->f->pool_gap) * l->width / column_at(l, i)->span;
+            const double middle = bar * (x + (pool->size - 1) / 2.0);
             const int width = analysis_plot_text_width(p, pool_text(l->f, pool),
                                                        ANALYSIS_NORMAL_FONT);
-            crowded = crowded || (width > 0 && width + GAP / 2.0 > room);
+            crowded = crowded || middle - width / 2.0 < free_from ||
+                      middle + width / 2.0 > l->width + GAP / 4.0;
+            free_from = middle + (width + GAP) / 2.0;
             longest = MAX(longest, width);
+            x += pool->size + l->f->pool_gap;
         }
+    }
     return crowded ? MIN(longest, LONGEST_UPRIGHT) : 0;
 }
 
@@ -338,8 +345,8 @@ void analysis_load_put_panels(analysis_plot *p, const load_figure *f)
     while (l.points > 1 && panel_height_within(p, &l, total) < LEAST_HEIGHT)
         l = layout_of_points(p, f, points, l.points - 1);
     if (l.points < points->len)
-        analysis_plot_note(p, "The height has room for %u of these %u points (--height)", l.points,
-                           points->len);
+        analysis_plot_note(p, "Only %u of the points fit the height; --height allows more",
+                           l.points);
     const int within = panel_height_within(p, &l, total);
     l.height = analysis_plot_fit(p, CLAMP(within, LEAST_HEIGHT, l.height), LEAST_HEIGHT);
     put_load_rows(p, &l);
