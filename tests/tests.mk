@@ -67,7 +67,8 @@ wire: deps-check
 # The longest step of a failure, counted in a build of its own: none may cost all nodes.
 STEPS_OBJ := $(patsubst %.c,$(BUILD)/steps/%.o,$(PROTO_C) $(MODELS_C))
 $(BUILD)/steps/%.o: %.c $(call flags,sim) | $(BUILD)/gen/version.h
-	$(call compile,$(SIM_FLAGS) -fsanitize-coverage=trace-pc)
+	$(call compile,$(SIM_FLAGS) -fsanitize-coverage=trace-pc \
+	    -Dsim_engine_after_event=steps_skip_after_event)
 $(BUILD)/steps/steps: $(call obj,tests/steps/steps.c) $(STEPS_OBJ) $(LIBSIM)
 	$(Q)$(CC) $(BASE) -o $@ $^ $(PKG_LIBS)
 .PHONY: steps
@@ -125,9 +126,11 @@ validate: deps
 	@mkdir -p $(BUILD)/validation
 	$(if $(ONLY_FLUID),,$(Q)$(VALIDATE) $(if $(ONLY),--only='$(ONLY)') $(BINARY) $(BUILD)/validation)
 	$(if $(ONLY_FLUID)$(if $(ONLY),,all),$(Q)tests/validation/fluid.py $(BINARY) $(BUILD)/validation)
+	$(if $(ONLY),,$(Q)tests/validation/outages.py $(BINARY) $(BUILD)/validation)
 validate-fast: $(BINARY) $(VALIDATE)
 	@mkdir -p $(BUILD)/validation
 	$(Q)$(VALIDATE) --fast $(BINARY) $(BUILD)/validation
+	$(Q)tests/validation/outages.py $(BINARY) $(BUILD)/validation
 
 # Fluid mode, samples and steady starts against exact runs, by feature. ONLY=regex picks cells; SEED=2 other runs.
 .PHONY: approximations

@@ -17,7 +17,7 @@
  *   - Whatever drops a part of a batch calls model_lose_some, which also reduces the followers.
  *   - Whatever holds a sample back outside a queue calls model_fluid_held_back.
  *   - State that any packet would change, such as a stale entry of the neighbour cache, must
- *     change for the followers, too. model_fluid_next_unsampled_ns draws when one of them is sent.
+ *     change for the followers, too.
  * A feature that cannot do this must be rejected in models/world_check.c.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
@@ -69,10 +69,6 @@ model_batch model_fluid_sample(model_fluid *fluid, const model_fluid_flow *flow,
                                model_source *source, int64_t now_ns, int64_t *next_ns);
 /* The memory that model_fluid_sample reads for a flow; for prefetching. */
 const void *model_fluid_flow_state(const model_fluid *fluid, uint32_t flow);
-/* Draws when the flow sends its next packet that is not a sample; SIM_NEVER: it sends none before
- * its next sample. This does not change the run. */
-int64_t model_fluid_next_unsampled_ns(const model_fluid *fluid, const model_fluid_flow *flow,
-                                      int64_t now_ns);
 /* Counts the packets from the flow's next sample until end_ns, in a time that does not depend on
  * the rate. source: a copy, which is advanced. */
 uint64_t model_fluid_packets_until(const model_fluid_flow *flow, model_source *source,

@@ -267,20 +267,6 @@ model_batch model_fluid_sample(model_fluid *fluid, const model_fluid_flow *f, mo
 
 /* ---- packets that are not sampled ------------------------------------------------------------ */
 
-int64_t model_fluid_next_unsampled_ns(const model_fluid *fluid, const model_fluid_flow *f,
-                                      int64_t now)
-{
-    const model_flow *flow = f->flow;
-    const sampled_flow *own = &fluid->flows[f->index];
-    const int64_t span_ns = own->span_us * INT64_C(1000), unsampled = (int64_t)own->packets - 1;
-    if (span_ns == 0 || flow->next_ns == SIM_NEVER || unsampled <= 0)
-        return SIM_NEVER;
-    uint64_t bits = model_identity_at(~flow->identities, (uint64_t)now);
-    if (has_random_gaps(f))
-        return now + sim_exponential_ns(bits, MAX(span_ns / unsampled, 1));
-    return now + (int64_t)sim_below(bits, (uint64_t)MAX(span_ns / (unsampled + 1), 1));
-}
-
 uint64_t model_fluid_packets_until(const model_fluid_flow *f, model_source *source, int64_t end_ns)
 {
     if (f->flow->next_ns >= end_ns)

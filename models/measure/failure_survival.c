@@ -1,8 +1,6 @@
 /* Kaplan and Meier's estimate of how long outages last, although some had not ended.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include <math.h>
-
 #include "models/measure/measure_failures.h"
 
 /* By length. Of equal lengths, outages that have ended come first. */
@@ -29,9 +27,7 @@ model_survival model_survival_of(const GArray *outages, const uint32_t *class_of
             continue;
         all[s.n++] = *o;
         s.unfinished += o->unfinished;
-        s.unobserved_s += (double)o->unobserved_ns / 1e9;
     }
-    s.unobserved_s = s.n > 0 ? s.unobserved_s / s.n : NAN;
     if (s.n == 0)
         return s;
     qsort(all, s.n, sizeof *all, by_length);

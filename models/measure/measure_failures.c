@@ -29,14 +29,12 @@ void model_failures_new(model_measure *m)
     f->hit = g_hash_table_new(NULL, NULL);
     f->active = g_hash_table_new(NULL, NULL);
     f->outages = g_array_new(FALSE, FALSE, sizeof(model_outage));
-    f->gaps = g_array_new(FALSE, FALSE, sizeof(int64_t));
     for (uint32_t i = 0; i < s->n_nodes; i++)
         f->nodes[i] = (node_failures){
             .agent = NO_AGENT, .target = NO_AGENT, .left = NO_AGENT, .now = {.agent = NO_AGENT},
             .before = {.agent = NO_AGENT}};
     for (uint32_t i = 0; i < s->n_flows; i++)
-        if (s->flow_ends[i] != UINT32_MAX)
-            f->nodes[s->flow_ends[i] / 2].watched = true;
+        f->nodes[s->flow_ends[i] / 2].watched = true;
     for (uint32_t i = 0; i < s->n_agents; i++) {
         f->agents[i].bu_second = -1;
         g_hash_table_insert(f->by_id, GUINT_TO_POINTER(s->agents[i].id), GUINT_TO_POINTER(i + 1));
@@ -55,7 +53,6 @@ void model_failures_free(model_measure *m)
     g_hash_table_destroy(f->hit);
     g_hash_table_destroy(f->active);
     g_array_unref(f->outages);
-    g_array_unref(f->gaps);
     g_free(f);
 }
 
@@ -318,7 +315,6 @@ static void write_failure(const model_measure *m, uint32_t number)
 
 void model_failures_rows(model_measure *m)
 {
-    model_failures_close_outages(m);
     close_windows(m, SIM_NEVER);
     for (uint32_t k = 1; k <= m->failures->all->len; k++)
         write_failure(m, k);

@@ -4,13 +4,13 @@
 #pragma once
 
 #include "models/config/config.h"
-#include "models/measure/measure_internal.h"
+#include "models/measure/downtime.h"
 
 /* A failure that has begun. Its number is its position in the list, from 1. */
 typedef struct failed {
     const model_failure *what;
     int64_t began_ns, ended_ns;     /* ended_ns: SIM_NEVER during the failure */
-    uint32_t nodes_bound;           /* measured nodes that were registered with the agent */
+    uint32_t nodes_bound;           /* nodes with traffic that were registered with the agent */
     bool has_groups;                /* nodes register with VRRP groups instead of agents */
     uint32_t groups;                /* a bit for each group whose master the agent was */
     uint32_t nodes_hit;             /* nodes that lost a packet because of the failure */
@@ -18,7 +18,7 @@ typedef struct failed {
     /* Of nodes_bound, those that have lost no packet so far, although they sent or were sent one in
      * the first second of the failure. */
     uint32_t bound_active;
-    int64_t last_loss_ns;           /* see the metric recovery_time; 0: no packet was lost */
+    int64_t recovered_ns;           /* see the metric recovery_time; 0: there was no outage */
     /* Its orphans are the nodes, measured or not, that were registered with the agent and still
      * need another one. */
     uint32_t orphans;
@@ -38,21 +38,6 @@ typedef struct failed {
     bool window_open;               /* the registration storm is still being measured */
 } failed;
 
-typedef struct outage {
-    int64_t began_ns, last_ns;      /* when the first and the last packet were lost */
-    /* When the router last queued a packet of this flow for address resolution; 0: never. */
-    int64_t held_ns;
-    int64_t before_held_ns;         /* time of the last lost or held packet before held_ns */
-    uint32_t failure;               /* number of the failure; 0: there is no outage now */
-    bool served;                    /* the node has registered since the last packet was lost */
-    bool is_waiting;                /* a transfer has lost a packet, and will retransmit */
-    bool is_indirect;               /* no loss was traced to the failed agent itself */
-    /* The streak is the packets lost since the last delivery or registration, for which no failure
-     * has been found yet. These are the times of its first and last loss; 0: there is no streak. */
-    int64_t streak_ns, streak_last_ns;
-    int64_t cleared_ns;             /* when the previous outage or streak ended */
-} outage;
-
 /* A time in which a node is registered with one agent. from, to: how many failures had begun when
  * it began and when it ended. */
 typedef struct stay {
@@ -61,7 +46,6 @@ typedef struct stay {
 } stay;
 
 typedef struct node_failures {
-    outage direction[2];
     uint32_t seen;                  /* how many failures had begun when the node last registered */
     uint16_t agent;                 /* the agent of the node's last registration */
     uint32_t master;                /* under VRRP, the master of that group at the time */
@@ -74,11 +58,11 @@ typedef struct node_failures {
      * the node last registered; or 0 */
     uint32_t displaced_by;
     uint32_t orphaned_by;           /* the last failure whose orphan the node has ceased to be */
-    bool rejected;                  /* by an agent, since the node last registered */
+    uint32_t hit_by;                /* the last failure to which it has lost a packet, or 0 */
+    int64_t rejected_ns;            /* when an agent first rejected it since it registered, or 0 */
     bool is_stranded;               /* it has lost its service, and no failure explains that */
-    bool has_unattributed_streak;   /* see the metric failure_nodes_unattributed */
-    bool watched;                   /* has flows that are measured */
-    bool gone;                      /* has left the simulation, and has not registered since */
+    bool is_unattributed;           /* see the metric failure_nodes_unattributed */
+    bool watched;                   /* the node has a flow */
 } node_failures;
 
 typedef struct agent_failures {
@@ -95,7 +79,7 @@ typedef struct agent_failures {
 
 /* What happened before the first failure, and therefore needs no failure to happen again. */
 typedef struct failure_baseline {
-    bool has_interruptions;         /* a binding expired, or a node had a long streak of losses */
+    bool has_interruptions;         /* a binding expired, or a node was unreachable for long */
     uint64_t delivered, dropped;    /* packets; dropped: in a way that can hit signalling */
 } failure_baseline;
 
@@ -108,8 +92,6 @@ struct failures {
     GHashTable *hit;                /* set of failure << 32 | node that was hit */
     GHashTable *active;             /* the same kind of set, for the nodes of bound_active */
     GArray *outages;                /* model_outage */
-    /* int64_t, ns: from an outage's last loss until a packet was sent that arrived */
-    GArray *gaps;
     uint64_t lost_in_outages;       /* application packets, sent after the warm-up */
     uint32_t storm_bu;              /* most Binding Updates of an agent in a second, in any storm */
     uint32_t storm_packets;
@@ -125,19 +107,32 @@ static inline failed *model_failed(const struct failures *f, uint32_t number)
 void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *trace);
 /* An agent has created a binding for the node. */
 void model_failures_bound(model_measure *m, uint32_t node, uint32_t agent);
-/* A packet was lost, perhaps by a failure. is_by_old_agent: see model_measure_lost_by_move. */
-void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packet, unsigned cause,
-                         bool is_by_old_agent);
-/* Counts the lost packet if its node is in an outage. Call it after model_failures_lost. */
-void model_failures_count_loss(model_measure *m, uint32_t node, const sim_packet *packet);
-/* Call this when the router queues a data packet to wait for address resolution. */
-void model_failures_held(model_measure *m, const sim_packet *packet);
-/* The arguments are those of model_measure_delivered. */
-void model_failures_recovered(model_measure *m, const sim_packet *packet, uint32_t via);
+/* An application packet was lost, or delivered. */
+void model_failures_lost(model_measure *m, unsigned cause);
+void model_failures_delivered(model_measure *m, const sim_packet *packet);
 /* The node has left the simulation. */
 void model_failures_gone(model_measure *m, uint32_t node);
-/* Close outages that last until the end of the run. */
-void model_failures_close_outages(model_measure *m);
+
+typedef struct model_blame {
+    uint32_t failure;               /* 0: none */
+    bool is_direct;                 /* the forwarding state points to a failure */
+} model_blame;
+
+/* The failure that explains a node's current period without a path. fate: the present one, which
+ * has no cause if the period is ending. */
+model_blame model_failures_blame(model_measure *m, uint32_t node, const model_path *period,
+                                 const model_fate *fate);
+/* A period that was attributed to a failure ends now. */
+void model_failures_add_outage(model_measure *m, uint32_t node, bool to_node,
+                               const model_path *period, bool censored);
+/* Extends the recovery_time of the period's failure. Returns false if the rest of the period does
+ * not count for that. */
+bool model_failures_delay_recovery(model_measure *m, uint32_t node, const model_path *period);
+/* The node has lost a packet to the failure. It counts once for each failure. */
+void model_failures_count_hit(model_measure *m, uint32_t node, uint32_t failure);
+/* The failure of the agent that has itself lost this packet, or 0. */
+uint32_t model_failures_at_agent(const model_measure *m, sim_id where, const sim_packet *packet,
+                                 unsigned cause);
 
 /* measure_failures.c */
 
@@ -149,8 +144,7 @@ void model_failures_warm(model_measure *m);
 void model_failures_second(model_measure *m, int64_t second);
 /* The metric takeover_time, or NAN. */
 double model_failures_takeover_s(const model_measure *m);
-/* Write the rows that are still missing: of failures, their storms, and outages that have not
- * ended. */
+/* Write the rows that are still missing: of failures and their storms. */
 void model_failures_rows(model_measure *m);
 
 /* failure_survival.c: Kaplan and Meier's estimate of how long outages last. */
@@ -160,7 +154,6 @@ typedef struct model_survival {
     double longest_s;               /* the longest outage seen, whether it had ended or not */
     double mean_s;                  /* mean time up to longest_s */
     double median_s, p99_s;         /* below 0: unknown, because too few outages have ended */
-    double unobserved_s;            /* the mean of unobserved_ns; NAN without outages */
 } model_survival;
 
 /* outages: model_outage. class_of: class of each node, to count outages of class_index alone; may

@@ -1,19 +1,14 @@
-/* Measures outages caused by failures, for each node and direction of traffic. docs/models.md
- * defines them, under "Outages".
+/* Attributes the periods of downtime.h to failures, and counts the nodes that failures affect.
+ * docs/models.md gives the rules, under "Outages".
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "models/measure/measure_failures.h"
 
 #include "models/hosts/mn_host.h"
-#include "models/hosts/transfers.h"
 #include "models/measure/serving.h"
 #include "models/systems/haha_host.h"
 #include "models/systems/virtual.h"
 
-#define NOT_COUNTED UINT32_MAX
-#define PAUSE_NS SIM_SECOND_NS
-/* An ordinary handover or first registration, with DAD, loses packets for less than this time. */
-#define HANDOVER_NS (5 * SIM_SECOND_NS)
 /* Where more than this share of the packets is dropped, registrations fail without a failure. */
 #define CHRONIC_LOSS 0.1
 
@@ -109,7 +104,7 @@ void model_failures_bound(model_measure *m, uint32_t node, uint32_t agent)
         x->adopted_ns = sim_now(m->setup.net->engine);
 }
 
-/* ---- Which failure caused a loss ------------------------------------------------------- */
+/* ---- Which failure caused a period without a path ---------------------------------------- */
 
 /* The master of a VRRP group, or UINT32_MAX. */
 static uint32_t master_of(const model_measure *m, uint16_t group)
@@ -158,55 +153,28 @@ static uint32_t unbound(const model_measure *m, const node_failures *n)
     return failure && model_failed(f, failure)->ended_ns > n->switched_ns ? failure : 0;
 }
 
-/* Was the packet tunnelled by the agent that the node has left because of a failure, and which
- * still has the binding? Returns that failure or 0. */
-static uint32_t stale(model_measure *m, uint32_t node, const sim_packet *packet)
+/* Does the path end at an agent that the node has left because of a failure? Returns that failure
+ * or 0. */
+static uint32_t failure_left_behind(const node_failures *n, const model_fate *fate)
+{
+    const bool is_left = fate->owner != NO_AGENT && fate->owner == n->left &&
+                         fate->owner != n->agent && fate->owner != n->target;
+    return is_left ? n->left_failure : 0;
+}
+
+/* The failure to which the forwarding state points, or 0. A handover of a node whose agent has
+ * failed over or drains is still an ordinary one, unless its Binding Update gets no answer. */
+static uint32_t failure_on_path(const model_measure *m, uint32_t node, const model_path *p,
+                                const model_fate *fate)
 {
     const node_failures *n = &m->failures->nodes[node];
-    uint32_t via = packet->agent - 1u;
-    bool is_left = packet->agent != 0 && via == n->left && via != n->agent;
-    return is_left && model_measure_holds(m, node, via) ? n->left_failure : 0;
-}
-
-/* The failure of the agent at which the packet was lost or, if it was lost on a link, of the agent
- * that tunnelled it. */
-static uint32_t dead(const struct failures *f, sim_id where, const sim_packet *packet)
-{
-    guint at = GPOINTER_TO_UINT(g_hash_table_lookup(f->by_id, GUINT_TO_POINTER(where)));
-    uint32_t agent = at ? at : packet->agent;
-    return agent ? f->agents[agent - 1].last : 0;
-}
-
-static uint32_t failure_of(model_measure *m, uint32_t node, sim_id where,
-                           const sim_packet *packet, unsigned cause)
-{
-    const struct failures *f = m->failures;
-    uint32_t failure = 0;
-    switch (cause) {
-    case MODEL_CAUSE_AGENT_DOWN:
-    case MODEL_CAUSE_AGENT_HUNG:
-    case MODEL_CAUSE_ISOLATED:
-        return dead(f, where, packet);
-    case MIP6_DROP_NO_BINDING:
-    case MIP6_DROP_UNREGISTERED:
-    case MIP6_DROP_NOT_FOR_US:
-    case MIP6_DROP_BAD_TUNNEL_SOURCE:
-    case MIP6_DROP_HOP_LIMIT:
-    case MODEL_CAUSE_NO_NEIGHBOUR:
-    case MODEL_CAUSE_RESOLVING:
-    case MODEL_CAUSE_STALE_NEIGHBOUR:
-    case MIP6_DROP_REPLAYED:        /* by ESP, after a takeover */
-    case MIP6_DROP_UNKNOWN_SPI:
-    case MODEL_CAUSE_NO_SA:
-        failure = unbound(m, &f->nodes[node]);
-        return failure ? failure : stale(m, node, packet);
-    case MIP6_DROP_NOT_ACCEPTED:
-    case MODEL_CAUSE_DETACHED:
-    case MODEL_CAUSE_NO_ROUTE:
-        return stale(m, node, packet);
-    default:
-        return 0;       /* such as a full queue */
-    }
+    if (model_cause_is_failed_agent(fate->cause))
+        return m->failures->agents[fate->agent].last;
+    const bool is_handover = p->origin != MODEL_ORIGIN_SERVICE || model_fate_is_handover(fate);
+    const bool is_ordinary =
+        is_handover && !model_mn_hosts_is_retransmitting(m->setup.places, node);
+    const uint32_t failure = is_ordinary ? 0 : unbound(m, n);
+    return failure ? failure : failure_left_behind(n, fate);
 }
 
 /* Congestion and lossy links drop packets of nodes that have service, too. */
@@ -256,24 +224,22 @@ static uint32_t failure_during(const model_measure *m, uint32_t node, int64_t fr
 /* A session that is rejected on arrival is blocked, not interrupted. */
 static bool is_rejected_on_arrival(const model_measure *m, uint32_t node)
 {
-    return m->failures->nodes[node].rejected && !m->nodes[node].has_registered;
+    return m->failures->nodes[node].rejected_ns != 0 && !m->nodes[node].has_registered;
 }
 
-/* The failure that explains a long streak of losses, or 0. The cause of a loss need not point to
- * the failed agent, which may have dropped only the node's signalling, delayed its peers, or left
- * them full. So it suffices that the streak began during a failure, or close to one. A
+/* The failure that explains a period that is too long for a handover, or 0. Its path need not lead
+ * to the failed agent, which may have dropped only the node's signalling, delayed its peers, or
+ * left them full. So it suffices that the period began during a failure, or close to one. A
  * reassignment after the failure has ended is a cause of its own. */
-static uint32_t failure_of_streak(const model_measure *m, uint32_t node, const outage *o)
+static uint32_t failure_of_long_period(const model_measure *m, uint32_t node, int64_t since_ns)
 {
     const node_failures *n = &m->failures->nodes[node];
-    const int64_t from_ns = MAX(o->streak_ns - HANDOVER_NS,
-                                n->target == NO_AGENT ? 0 : MIN(n->switched_ns, o->streak_ns));
-    uint32_t failure = unbound(m, n);
-    if (!failure)
-        failure = failure_during(m, node, from_ns, o->streak_ns + HANDOVER_NS);
-    const bool has_lost_since = failure && (o->is_waiting ||
-        model_failed(m->failures, failure)->began_ns <= o->streak_last_ns);
-    return has_lost_since && !is_rejected_on_arrival(m, node) ? failure : 0;
+    const int64_t from_ns = MAX(since_ns - MODEL_HANDOVER_NS,
+                                n->target == NO_AGENT ? 0 : MIN(n->switched_ns, since_ns));
+    if (is_rejected_on_arrival(m, node))
+        return 0;
+    const uint32_t failure = unbound(m, n);
+    return failure ? failure : failure_during(m, node, from_ns, since_ns + MODEL_HANDOVER_NS);
 }
 
 /* The failure because of which a node has no agent, if its signalling shows that; otherwise 0. */
@@ -291,89 +257,6 @@ static uint32_t failure_of_signalling(model_measure *m, uint32_t node)
     return tried < m->setup.n_agents && f->agents[tried].failing ? f->agents[tried].last : 0;
 }
 
-/* ---- Begin and end ------------------------------------------------------------------------ */
-
-static gpointer failure_and_node(uint32_t failure, uint32_t node)
-{
-    return GSIZE_TO_POINTER(failure * (UINT64_C(1) << 32) + node);
-}
-
-/* Counts a node once for each failure. */
-static void count_hit(struct failures *f, uint32_t node, uint32_t failure)
-{
-    failed *x = model_failed(f, failure);
-    const node_failures *n = &f->nodes[node];
-    if (!g_hash_table_add(f->hit, failure_and_node(failure, node)))
-        return;
-    x->nodes_hit++;
-    x->bound_hit += was_bound(n, x, failure);
-    x->bound_active -= g_hash_table_remove(f->active, failure_and_node(failure, node)) ? 1 : 0;
-}
-
-/* A packet of the node that was sent at sent_ns has arrived. If the node's agent had just failed,
- * the node was active at the time, so its traffic would have revealed an interruption. */
-static void count_active(struct failures *f, uint32_t node, int64_t sent_ns)
-{
-    for (uint32_t failure = f->all->len; failure > 0; failure--) {
-        failed *x = model_failed(f, failure);
-        if (sent_ns - x->began_ns > PAUSE_NS)
-            return;
-        const gpointer key = failure_and_node(failure, node);
-        if (sent_ns >= x->began_ns && was_bound(&f->nodes[node], x, failure) &&
-            !g_hash_table_contains(f->hit, key) && g_hash_table_add(f->active, key))
-            x->bound_active++;
-    }
-}
-
-/* When the application was last seen to send. */
-static int64_t last_active_ns(const outage *o)
-{
-    return MAX(o->last_ns, o->held_ns);
-}
-
-/* Has the application sent nothing for a while? A transfer that waits to retransmit is not idle. */
-static bool was_idle(const outage *o, int64_t until_ns)
-{
-    return !o->is_waiting && until_ns - last_active_ns(o) > PAUSE_NS;
-}
-
-static void clear_outage(const model_measure *m, outage *o)
-{
-    *o = (outage){.cleared_ns = sim_now(m->setup.net->engine)};
-}
-
-/* sent_ns: when the next packet that arrived was sent, or now if there is none. */
-static void end_outage(model_measure *m, uint32_t node, unsigned direction, int64_t sent_ns,
-                       bool unfinished)
-{
-    const model_measure_setup *s = &m->setup;
-    outage *o = &m->failures->nodes[node].direction[direction];
-    const bool is_idle = was_idle(o, sent_ns);
-    const int64_t end = is_idle ? last_active_ns(o) : sim_now(s->net->engine);
-    /* The packet that was held last may be the one that has now arrived. */
-    const int64_t previous_ns = o->held_ns < sent_ns ? last_active_ns(o)
-                                                     : MAX(o->last_ns, o->before_held_ns);
-    const int64_t gap_ns = o->is_waiting ? 0 : MAX(sent_ns - previous_ns, 0);
-    model_outage length = {end - o->began_ns, node, unfinished, is_idle ? gap_ns : 0};
-    g_array_append_val(m->failures->outages, length);
-    if (!unfinished)
-        g_array_append_val(m->failures->gaps, gap_ns);
-    sim_put(s->sink, outage, &(sim_row_outage){
-        .failure = o->failure, .mn_id = model_measure_node_id(m, node),
-        .direction = direction ? "down" : "up", .began_ns = o->began_ns, .ended_ns = end,
-        .censored = unfinished});
-    clear_outage(m, o);
-}
-
-/* Begins an outage with the streak of losses, but not before the failure. */
-static void begin_outage(model_measure *m, uint32_t node, outage *o, uint32_t failure)
-{
-    const int64_t began_ns = MAX(o->streak_ns, model_failed(m->failures, failure)->began_ns);
-    *o = (outage){.began_ns = began_ns, .last_ns = MAX(o->streak_last_ns, began_ns),
-                  .failure = failure, .is_waiting = o->is_waiting, .is_indirect = true};
-    count_hit(m->failures, node, failure);
-}
-
 /* Marks a node that lacks service although no agent has failed, also if it has never had any. A
  * later failure does not count this node in nodes_bound or nodes_hit. */
 static void strand(model_measure *m, uint32_t node)
@@ -385,203 +268,142 @@ static void strand(model_measure *m, uint32_t node)
     bind_to(m->failures, n, NO_AGENT);
 }
 
-/* Turns a streak into an outage if it is too long for a handover, and a failure explains it. */
-static void judge_streak(model_measure *m, uint32_t node, outage *o)
+/* The failure that a period has only coincided with, if that suffices as evidence; otherwise 0. */
+static uint32_t failure_by_coincidence(model_measure *m, uint32_t node, const model_path *p)
 {
-    if (o->streak_ns == 0 || sim_now(m->setup.net->engine) - o->streak_ns <= HANDOVER_NS)
-        return;
+    node_failures *n = &m->failures->nodes[node];
+    if (p->cause == MODEL_CAUSE_NO_LINK ||
+        sim_now(m->setup.net->engine) - p->since_ns <= MODEL_HANDOVER_NS)
+        return 0;
     note_interruption(m, node);
-    const uint32_t failure = failure_of_streak(m, node, o);
-    node_failures *n = &m->failures->nodes[node];
-    if (!failure) {
-        if (lacks_agent(m, node))
-            strand(m, node);
-        return;
-    }
-    if (!n->is_stranded && (was_sound(m->failures) || unbound(m, n)))
-        begin_outage(m, node, o, failure);
-    else
-        n->has_unattributed_streak = true;
+    const uint32_t failure = failure_of_long_period(m, node, p->since_ns);
+    if (!failure && lacks_agent(m, node))
+        strand(m, node);
+    if (!failure || was_sound(m->failures) || unbound(m, n))
+        return failure;
+    n->is_unattributed = true;
+    return 0;
 }
 
-/* The streak begins when its first packet was sent, since the router may hold one for seconds. */
-static void extend_streak(model_measure *m, uint32_t node, outage *o, const sim_packet *packet)
-{
-    const int64_t now = sim_now(m->setup.net->engine);
-    const bool has_paused = !o->is_waiting && packet->created_ns - o->streak_last_ns > PAUSE_NS;
-    if (has_paused && !lacks_agent(m, node))
-        o->streak_ns = 0;
-    const bool is_between_cells = m->setup.places &&
-                                  m->setup.places->nodes[node].attachment == MODEL_NO_ATTACHMENT;
-    if (o->streak_ns == 0 && !is_between_cells)
-        o->streak_ns = MAX(packet->created_ns, o->cleared_ns);
-    o->streak_last_ns = now;
-    judge_streak(m, node, o);
-}
-
-/* Counts a loss that is due to `failure`. is_direct: it was traced to the failed agent itself. */
-static void lose_to(model_measure *m, uint32_t node, unsigned direction, uint32_t failure,
-                    bool is_direct)
+model_blame model_failures_blame(model_measure *m, uint32_t node, const model_path *p,
+                                 const model_fate *fate)
 {
     node_failures *n = &m->failures->nodes[node];
-    outage *o = &n->direction[direction];
-    const int64_t now = sim_now(m->setup.net->engine);
-    if (n->is_stranded && o->failure == 0) {
-        n->has_unattributed_streak = true;
-        return;
-    }
-    if (o->failure && was_idle(o, now) && (o->served || failure != o->failure))
-        end_outage(m, node, direction, now, false);     /* this loss begins another outage */
-    if (o->failure == 0) {
-        const bool follows_streak = o->streak_ns != 0 &&
-            o->streak_last_ns > model_failed(m->failures, failure)->began_ns &&
-            (o->is_waiting || now - o->streak_last_ns <= PAUSE_NS);
-        o->streak_ns = follows_streak ? o->streak_ns : now;
-        begin_outage(m, node, o, failure);
-    }
-    o->is_indirect = o->is_indirect && !is_direct;
-    failed *x = model_failed(m->failures, failure);
-    /* A node that a failback interrupts had already recovered from the failure. */
-    const bool is_failback = x->fails_back && o->began_ns > x->ended_ns;
-    if (!n->rejected && !o->is_indirect && !is_failback)
-        x->last_loss_ns = now;
-    o->last_ns = now;
-    o->served = false;
-}
-
-/* Counts a loss that was not traced to a failed agent, and is no congestion or link loss. */
-static void lose_indirectly(model_measure *m, uint32_t node, unsigned direction,
-                            const sim_packet *packet)
-{
-    outage *o = &m->failures->nodes[node].direction[direction];
-    /* An agent that has taken over a binding may tunnel to an outdated care-of address, so the
-     * outage also goes on if the gap since the last loss is one that ordinary traffic has. */
-    const bool follows_closely = sim_now(m->setup.net->engine) - o->last_ns <= HANDOVER_NS;
-    const bool is_still_unserved = o->failure && !o->served &&
-                                   (follows_closely || lacks_agent(m, node));
-    const uint32_t failure = is_still_unserved ? o->failure : failure_of_signalling(m, node);
-    if (failure) {
-        lose_to(m, node, direction, failure, false);
-        return;
-    }
-    if (o->failure)         /* the previous outage ended during a pause of the application */
-        end_outage(m, node, direction, sim_now(m->setup.net->engine), false);
-    extend_streak(m, node, o, packet);
-}
-
-void model_failures_lost(model_measure *m, sim_id where, const sim_packet *packet, unsigned cause,
-                         bool is_by_old_agent)
-{
-    struct failures *f = m->failures;
-    uint32_t end = m->setup.flow_ends[packet->flow];
-    if (end == NOT_COUNTED || f->nodes[end / 2].gone)
-        return;
-    const uint32_t node = end / 2;
-    outage *o = &f->nodes[node].direction[end % 2];
-    const bool goes_on = o->failure && !was_idle(o, sim_now(m->setup.net->engine));
-    f->baseline.dropped += f->all->len == 0 && could_hit_signalling(m, cause);
-    if (!goes_on && is_by_chance(cause))
-        return;
-    const uint32_t failure = failure_of(m, node, where, packet, cause);
-    if (goes_on || failure)
-        lose_to(m, node, end % 2, goes_on ? o->failure : failure, failure != 0);
-    else if (!is_by_old_agent)      /* otherwise the loss belongs to a reassignment's outage */
-        lose_indirectly(m, node, end % 2, packet);
-    const model_flow *flow = m->setup.flows ? &m->setup.net->flows[packet->flow] : NULL;
-    if (flow && model_transfers_use(flow))
-        o->is_waiting = model_transfers_is_incomplete(flow);
-}
-
-/* Either direction counts, since probes may time only one of them. The outage of an idle direction
- * stays open after service has returned, which `served` tells. */
-void model_failures_count_loss(model_measure *m, uint32_t node, const sim_packet *packet)
-{
-    const outage *o = m->failures->nodes[node].direction;
-    if ((o[0].failure && !o[0].served) || (o[1].failure && !o[1].served))
-        m->failures->lost_in_outages += packet->count;
-}
-
-/* The router queues packets for a failed agent for seconds before it drops them (RFC 4861 section
- * 7.2.2). No loss occurs in that time, so a queued packet counts as activity of the application.
- * If the application was idle before the packet, the outage is not extended, because service may
- * have returned in the meantime. */
-void model_failures_held(model_measure *m, const sim_packet *packet)
-{
-    const uint32_t end = m->setup.flow_ends[packet->flow];
-    if (end == NOT_COUNTED)
-        return;
-    outage *o = &m->failures->nodes[end / 2].direction[end % 2];
-    const int64_t now = sim_now(m->setup.net->engine);
-    if (!o->failure || was_idle(o, now))
-        return;
-    o->before_held_ns = last_active_ns(o);
-    o->held_ns = now;
-}
-
-void model_failures_recovered(model_measure *m, const sim_packet *packet, uint32_t via)
-{
-    uint32_t end = m->setup.flow_ends[packet->flow];
-    if (end == NOT_COUNTED)
-        return;
-    m->failures->baseline.delivered += m->failures->all->len == 0;
-    count_active(m->failures, end / 2, packet->created_ns);
-    node_failures *n = &m->failures->nodes[end / 2];
-    outage *o = &n->direction[end % 2];
-    if (n->is_stranded && via < m->setup.n_agents) {
+    const bool has_evidence = fate->cause && fate->cause != MODEL_CAUSE_NO_LINK;
+    const uint32_t direct = has_evidence ? failure_on_path(m, node, p, fate) : 0;
+    if (!fate->cause && model_measure_is_at_home(m, node))
+        n->displaced_by = 0;
+    if (p->failure)
+        return (model_blame){p->failure, direct != 0};
+    if (n->is_stranded && !fate->cause && fate->agent != NO_AGENT) {
         n->is_stranded = false;
         bind_to(m->failures, n, n->agent);
     }
-    if (o->failure == 0) {
-        if (packet->created_ns >= o->streak_ns)
-            clear_outage(m, o);
-    } else if (packet->created_ns >= o->began_ns) {
-        if (via < m->setup.n_agents || model_measure_is_at_home(m, end / 2))
-            end_outage(m, end / 2, end % 2, packet->created_ns, false);
-        else
-            o->is_waiting = false;      /* a transfer goes on by route optimisation */
-    }
+    uint32_t failure = direct;
+    if (!failure && has_evidence)
+        failure = failure_of_signalling(m, node);
+    if (!failure)
+        failure = failure_by_coincidence(m, node, p);
+    /* A node that was without service long before the failure has not lost it by the failure. */
+    const bool was_down = failure && (n->is_stranded ||
+        p->since_ns < model_failed(m->failures, failure)->began_ns - MODEL_HANDOVER_NS);
+    n->is_unattributed |= was_down;
+    return was_down ? (model_blame){0} : (model_blame){failure, direct != 0};
 }
 
-/* The node registers, returns home or leaves. Its streaks are judged once more, since a sender that
- * backs off and a router that holds packets leave seconds between losses. */
-static void close_streaks(model_measure *m, uint32_t node)
+/* ---- Outages ------------------------------------------------------------------------------ */
+
+void model_failures_add_outage(model_measure *m, uint32_t node, bool to_node, const model_path *p,
+                               bool censored)
 {
     const int64_t now = sim_now(m->setup.net->engine);
-    for (unsigned d = 0; d < 2; d++) {
-        outage *o = &m->failures->nodes[node].direction[d];
-        if (o->is_waiting || (now - o->streak_last_ns <= HANDOVER_NS && lacks_agent(m, node)))
-            judge_streak(m, node, o);
-        if (!o->failure)
-            clear_outage(m, o);
+    const model_outage length = {now - p->since_ns, node, censored};
+    g_array_append_val(m->failures->outages, length);
+    sim_put(m->setup.sink, outage, &(sim_row_outage){
+        .failure = p->failure, .mn_id = model_measure_node_id(m, node),
+        .direction = to_node ? "down" : "up", .began_ns = p->since_ns, .ended_ns = now,
+        .censored = censored});
+}
+
+bool model_failures_delay_recovery(model_measure *m, uint32_t node, const model_path *p)
+{
+    failed *x = model_failed(m->failures, p->failure);
+    const node_failures *n = &m->failures->nodes[node];
+    /* A node that a failback interrupts had already recovered from the failure. */
+    const bool is_failback = x->fails_back && p->since_ns > x->ended_ns;
+    if (is_failback || (n->rejected_ns != 0 && n->rejected_ns <= p->since_ns))
+        return false;
+    x->recovered_ns = MAX(x->recovered_ns,
+                          n->rejected_ns ? n->rejected_ns : sim_now(m->setup.net->engine));
+    return n->rejected_ns == 0;
+}
+
+/* ---- What packets show -------------------------------------------------------------------- */
+
+static gpointer failure_and_node(uint32_t failure, uint32_t node)
+{
+    return GSIZE_TO_POINTER(failure * (UINT64_C(1) << 32) + node);
+}
+
+void model_failures_count_hit(model_measure *m, uint32_t node, uint32_t failure)
+{
+    struct failures *f = m->failures;
+    failed *x = model_failed(f, failure);
+    node_failures *n = &f->nodes[node];
+    if (n->hit_by == failure || n->is_stranded)
+        return;
+    n->hit_by = failure;
+    if (!g_hash_table_add(f->hit, failure_and_node(failure, node)))
+        return;
+    x->nodes_hit++;
+    x->bound_hit += was_bound(n, x, failure);
+    x->bound_active -= g_hash_table_remove(f->active, failure_and_node(failure, node)) ? 1 : 0;
+}
+
+uint32_t model_failures_at_agent(const model_measure *m, sim_id where, const sim_packet *packet,
+                                 unsigned cause)
+{
+    if (!model_cause_is_failed_agent(cause))
+        return 0;
+    const struct failures *f = m->failures;
+    const guint at = GPOINTER_TO_UINT(g_hash_table_lookup(f->by_id, GUINT_TO_POINTER(where)));
+    const uint32_t agent = at ? at : packet->agent;
+    return agent ? f->agents[agent - 1].last : 0;
+}
+
+/* A packet of the node that was sent at sent_ns has arrived. If the node's agent had just failed,
+ * the node was active at the time. */
+static void count_active(struct failures *f, uint32_t node, int64_t sent_ns)
+{
+    for (uint32_t failure = f->all->len; failure > 0; failure--) {
+        failed *x = model_failed(f, failure);
+        if (sent_ns - x->began_ns > SIM_SECOND_NS)
+            return;
+        const gpointer key = failure_and_node(failure, node);
+        if (sent_ns >= x->began_ns && was_bound(&f->nodes[node], x, failure) &&
+            !g_hash_table_contains(f->hit, key) && g_hash_table_add(f->active, key))
+            x->bound_active++;
     }
 }
 
-static void cut_short(model_measure *m, uint32_t node)
+void model_failures_lost(model_measure *m, unsigned cause)
 {
-    int64_t now = sim_now(m->setup.net->engine);
-    close_streaks(m, node);
-    for (unsigned d = 0; d < 2; d++) {
-        const outage *o = &m->failures->nodes[node].direction[d];
-        if (o->failure)
-            end_outage(m, node, d, now, !(o->served && was_idle(o, now)));
-    }
+    m->failures->baseline.dropped += m->failures->all->len == 0 && could_hit_signalling(m, cause);
 }
+
+void model_failures_delivered(model_measure *m, const sim_packet *packet)
+{
+    m->failures->baseline.delivered += m->failures->all->len == 0;
+    count_active(m->failures, m->setup.flow_ends[packet->flow] / 2, packet->created_ns);
+}
+
+/* ---- Traces of a node ------------------------------------------------------------------ */
 
 void model_failures_gone(model_measure *m, uint32_t node)
 {
     release_orphan(m->failures, &m->failures->nodes[node]);
     bind_to(m->failures, &m->failures->nodes[node], NO_AGENT);
-    cut_short(m, node);
-    m->failures->nodes[node].gone = true;
 }
-
-void model_failures_close_outages(model_measure *m)
-{
-    for (uint32_t node = 0; node < m->setup.n_nodes; node++)
-        cut_short(m, node);
-}
-
-/* ---- Traces of a node ------------------------------------------------------------------ */
 
 static void node_registered(struct failures *f, node_failures *n, uint16_t agent)
 {
@@ -598,8 +420,8 @@ static void node_registered(struct failures *f, node_failures *n, uint16_t agent
     n->target = NO_AGENT;
     n->displaced_by = 0;
     n->seen = f->all->len;
-    n->gone = n->rejected = n->is_stranded = false;
-    n->direction[0].served = n->direction[1].served = true;
+    n->rejected_ns = 0;
+    n->is_stranded = false;
 }
 
 void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *trace)
@@ -609,7 +431,6 @@ void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *tra
     uint16_t peer = model_measure_agent_at(m, &trace->peer);
     switch (trace->kind) {
     case MIP6_TRACE_MN_REGISTERED:
-        close_streaks(m, node);
         node_registered(f, n, peer);
         n->master = master_of(m, peer);
         break;
@@ -622,17 +443,16 @@ void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *tra
             n->displaced_by = failure_during(m, node, trace->now_ns, trace->now_ns);
         break;
     case MIP6_TRACE_MN_DEREGISTERED:
-        if (model_measure_is_at_home(m, node)) {
-            close_streaks(m, node);
+        if (model_measure_is_at_home(m, node))
             release_orphan(f, n);
-        }
         if (peer == n->agent)
             n->agent = NO_AGENT;
         if (peer == n->now.agent)
             bind_to(f, n, NO_AGENT);
         break;
     case MIP6_TRACE_MN_REFUSED:
-        n->rejected = n->rejected || peer != NO_AGENT;
+        if (peer != NO_AGENT && n->rejected_ns == 0)
+            n->rejected_ns = trace->now_ns;
         /* After this status the node stops using its home address, until it registers again. */
         if (trace->code == MIP6_STATUS_DAD_FAILED && !unbound(m, n) &&
             !failure_during(m, node, trace->now_ns, trace->now_ns))

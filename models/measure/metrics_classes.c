@@ -120,7 +120,7 @@ static void write_class(const classes *c, const model_measure *m, const node_cla
     for (size_t k = 0; k < G_N_ELEMENTS(values); k++)
         put_of_class(m, x, values[k].metric, values[k].value);
     if (has_failed)
-        put_of_class(m, x, "failure_unobserved_time", outages.unobserved_s);
+        put_of_class(m, x, "failure_unobserved_time", outages.n > 0 ? 0 : NAN);
     if (has_downloads) {
         put_of_class(m, x, "downloads", downloads.completed);
         put_of_class(m, x, "downloads_unfinished", downloads.unfinished);

@@ -1,4 +1,4 @@
-/* Records how a network recovers from failures: how long each agent's failure cost packets, and the
+/* Records how a network recovers from failures: how long each agent's failure lasted, and the
  * loss and the highest load in each second from the first failure on. Unlike outages of single
  * nodes, these results hold for a sample of the sessions too.
  * SPDX-License-Identifier: GPL-3.0-or-later */
@@ -11,11 +11,10 @@
 static const model_metric rows[] = {
     {"recovery_time", "recovery time", "s", .per_agent = true, .better = -1,
      .scaling = MODEL_INVARIANT,
-     .help = "time from this agent's last failure until the last packet that was lost because of "
-             "it, which is when the last of its nodes is served again. A node that a surviving "
-             "agent rejects, for example because it is full, stops counting at that rejection. "
-             "If an outage is unfinished, the time is a lower bound. Losses at a VRRP failback do "
-             "not count",
+     .help = "time from this agent's last failure until the last of its nodes is reachable "
+             "again. A node that a surviving agent rejects, for example because it is full, stops "
+             "counting at that rejection. If an outage is unfinished, the time is a lower bound. "
+             "Outages at a VRRP failback do not count",
      .from = "the agent's last failure", .undefined = "it has not failed"},
 };
 
@@ -115,7 +114,7 @@ static void recovery_finish(void *self, const model_measure *m)
         const uint32_t number = m->failures->agents[i].last;
         const failed *f = number > 0 ? model_failed(m->failures, number) : NULL;
         model_metric_put(m, m->setup.agents[i].id, "recovery_time",
-                         f ? (double)MAX(f->last_loss_ns - f->began_ns, 0) / 1e9 : NAN);
+                         f ? (double)MAX(f->recovered_ns - f->began_ns, 0) / 1e9 : NAN);
     }
 }
 

@@ -49,7 +49,8 @@ static bool describes_sessions(const sample_sink *s, sim_table table, const void
 {
     switch (table) {
     case SIM_TABLE_signalling: case SIM_TABLE_storm: return true;
-    case SIM_TABLE_decision: case SIM_TABLE_outage: return !s->has_history;
+    case SIM_TABLE_decision: case SIM_TABLE_outage: case SIM_TABLE_downtime:
+        return !s->has_history;
     case SIM_TABLE_event: return !s->has_history && ((const sim_row_event *)row)->mn_id >= 0;
     default: return false;
     }

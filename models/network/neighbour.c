@@ -579,8 +579,9 @@ static void solicit_again(model_neighbour_cache *cache, wait *w, int64_t now_ns)
 {
     entry *e = entry_due(cache, &w->due);
     if (w->sent == cache->config->probes) {
+        const mip6_addr target = neighbour_address_of(cache, e->prefix, e->iid);
         if (cache->ops->unanswered)
-            cache->ops->unanswered(cache->self);
+            cache->ops->unanswered(cache->self, &target);
         delete(cache, e, now_ns);
         return;
     }

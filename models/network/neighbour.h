@@ -21,8 +21,8 @@ typedef struct model_neighbour_ops {
     void (*failed)(void *self, sim_packet *packet, unsigned cause);
     /* There was no room for n of the packets that `packet` stands for, not all: lose them. */
     void (*shed)(void *self, sim_packet *packet, uint32_t n);
-    /* None of the `probes` solicitations for an address was answered. May be NULL. */
-    void (*unanswered)(void *self);
+    /* None of the `probes` solicitations for `target` was answered. May be NULL. */
+    void (*unanswered)(void *self, const mip6_addr *target);
 } model_neighbour_ops;
 
 /* fluid: packets may have followers (fluid.h). */

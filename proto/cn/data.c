@@ -135,6 +135,12 @@ static void insert_routing_header(const mip6_addr *care_of, mip6_packet *p)
     memcpy(to + 24, care_of->b, 16);
 }
 
+const mip6_addr *mip6_cn_care_of(const mip6_cn *cn, const mip6_addr *home, int64_t now_ns)
+{
+    const cn_binding *b = mip6_cn_find_live(cn, home, now_ns);
+    return b && !mip6_addr_equal(&b->care_of, home) ? &b->care_of : NULL;
+}
+
 mip6_verdict mip6_cn_output(mip6_cn *cn, mip6_packet *packet, mip6_route *route,
                             int64_t now_ns)
 {

@@ -64,7 +64,8 @@ const analysis_requirement *capacity_limit_on(const GPtrArray *requirements, con
 #define CAPACITY_LOAD_METRICS "busiest_load peak_load mean_load"
 #define CAPACITY_REFUSAL_METRICS "never_served_nodes refused_nodes failed_registrations"
 #define CAPACITY_DELAY_METRICS "delay_mean delay_p50 delay_p90 delay_p99 delay_p999 delay_max"
-#define CAPACITY_OUTAGE_METRICS "failure_outage_mean failure_outage_median failure_outage_p99"
+#define CAPACITY_OUTAGE_METRICS \
+    "downtime_per_node failure_outage_mean failure_outage_median failure_outage_p99"
 #define CAPACITY_FAILURE_METRICS \
     CAPACITY_OUTAGE_METRICS " failure_outages failure_outages_unfinished failure_nodes_hit " \
     "failure_nodes_unhurt survivors_jain_load survivors_peak_to_mean_load storm_bu_per_s " \

@@ -114,8 +114,8 @@ failures_sound() {
         where censored < (ended_ns = simulated_ns) or (censored and exists (select * from outage later
         where later.run_id = o.run_id and later.mn_id = o.mn_id and later.direction = o.direction
         and later.began_ns > o.began_ns))"
-    expect 'nodes hit, miscounted' "select count(*) = 0 from failure f where nodes_hit <>
-        (select count(distinct mn_id) from outage o where o.run_id = f.run_id and o.failure = f.failure)"
+    expect 'an outage that is no downtime' "select count(*) = 0 from (select run_id, failure, mn_id, direction,
+        began_ns, ended_ns from outage except select run_id, failure, mn_id, direction, began_ns, ended_ns from downtime)"
     expect 'neither hit nor unhurt' "select count(*) = 0 from failure
         where nodes_unhurt < 0 or nodes_unhurt > nodes_bound or nodes_bound > nodes_hit + nodes_unhurt"
     expect 'a storm for each agent' "select count(*) = (select count(*) from failure f

@@ -3,7 +3,8 @@
  *
  * The library and the models are built with -fsanitize-coverage=trace-pc, so that each stretch of
  * their code that is run counts one; the engine asks after each event how many it were. Seconds are
- * left out: there the observers look at every node that had a packet, failure or not.
+ * left out: there the observers look at every node that had a packet, failure or not. So is the
+ * recorder of downtime, which has to note an outage for each node of a failed agent.
  *
  * Usage: steps DIRECTORY CASE; without a case it prints their numbers
  * SPDX-License-Identifier: GPL-3.0-or-later */
@@ -24,6 +25,15 @@ void __sanitizer_cov_trace_pc(void);
 void __sanitizer_cov_trace_pc(void)
 {
     stretches++;
+}
+
+/* The models of this build call this function instead of sim_engine_after_event. */
+void steps_skip_after_event(sim_engine *engine, void (*f)(void *user), void *user);
+void steps_skip_after_event(sim_engine *engine, void (*f)(void *user), void *user)
+{
+    (void)engine;
+    (void)f;
+    (void)user;
 }
 
 /* ---- one run ---------------------------------------------------------------------------- */

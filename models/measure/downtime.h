@@ -1,0 +1,42 @@
+/* Records when each node is unreachable, from protocol state (reach.h) rather than from its lost
+ * packets. The outages of failures and of reassignments, and the downtime, all come from these
+ * periods. docs/models.md defines them, under "Outages".
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "models/measure/measure_internal.h"
+#include "models/measure/reach.h"
+
+/* An ordinary handover or first registration, with DAD, takes less than this time. */
+#define MODEL_HANDOVER_NS (5 * SIM_SECOND_NS)
+
+/* How a period without a path began. */
+typedef enum model_origin {
+    MODEL_ORIGIN_SERVICE,           /* the node lost a path without changing its link */
+    MODEL_ORIGIN_HANDOVER,
+    MODEL_ORIGIN_ARRIVAL            /* the node has never been registered */
+} model_origin;
+
+/* One direction of a node's traffic, and its current period without a path. */
+typedef struct model_path {
+    int64_t since_ns;
+    uint32_t failure;               /* the failure to which the period is attributed; 0: none */
+    uint16_t agent;                 /* the last agent on the path, or NO_AGENT */
+    uint8_t cause;                  /* model_fate.cause at since_ns; 0: the path works */
+    unsigned origin : 2;            /* model_origin */
+    bool has_detour : 1;            /* see model_fate */
+    bool has_lost : 1;              /* a packet was lost in the period */
+    bool is_provisional : 1;        /* the period counts only if an acknowledgement was lost */
+    bool delays_recovery : 1;       /* see the metric recovery_time */
+} model_path;
+
+static_assert(sizeof(model_path) == 16 && MODEL_N_CAUSES <= UINT8_MAX, "there may be millions");
+
+/* The recorder keeps m->downtime, which is NULL without setup.places. */
+
+/* An application packet of the node was lost at entity `where`, in a run with failures. */
+void model_downtime_lost(model_measure *m, uint32_t node, sim_id where, const sim_packet *packet,
+                         unsigned cause);
+/* Call at the end of the run, before any metrics are written. */
+void model_downtime_close(model_measure *m);
