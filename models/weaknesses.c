@@ -48,8 +48,6 @@ void model_weaknesses_lost(model_weaknesses *counts, const sim_packet *packet, u
         return;
     }
     count_dropped_message(&counts->signalling, packet->message);
-    if (cause == MODEL_CAUSE_LINK_FULL)
-        count_dropped_message(&counts->signalling_at_links, packet->message);
 }
 
 size_t model_weaknesses_pairs(const model_settings *s)
@@ -74,16 +72,16 @@ void model_weaknesses_traced(model_weaknesses *counts, const model_places *place
         }
 }
 
-/* Have these drops spoilt more than this share of the registrations? A few dropped messages of a
+/* Have full queues spoilt more than this share of the registrations? A few dropped messages of a
  * redundancy protocol suffice, since three in a row cause a failover. */
-static bool spoils_signalling(const model_weaknesses *counts,
-                              const model_dropped_signalling *dropped, double share)
+static bool spoils_signalling(const model_weaknesses *counts, double share)
 {
     enum { FEW_MESSAGES = 3, FEW_REGISTRATIONS = 10 };
+    const model_dropped_signalling *dropped = &counts->signalling;
     const uint64_t spoilt = dropped->updates + dropped->acknowledgements;
     return dropped->redundancy >= FEW_MESSAGES ||
            (spoilt >= FEW_REGISTRATIONS &&
-            (double)spoilt > share * (double)(counts->updates + counts->signalling.updates));
+            (double)spoilt > share * (double)(counts->updates + dropped->updates));
 }
 
 static bool exceeds_share_of_traffic(uint64_t packets, const model_places *places, double share)
@@ -286,147 +284,83 @@ static bool start_outpaces_reassignment(const model_weaknesses *counts, const mo
            sessions_beyond_pace(counts, places, NEARLY_ALWAYS) > 0;
 }
 
-#define CHECK_FLUID "`compare --check-fluid` tests the results"
-
-/* How full queues treat the packets of flows. */
-static void note_fluid_queues(const model_weaknesses *counts, const model_places *places,
-                              void (*line)(void *user, const char *text), void *user)
+/* Fluid mode underestimates the loss behind a saturated link, the delay in a buffer in bytes, and
+ * the outages of a failover. */
+static bool overload_distorts_fluid(const model_weaknesses *counts, const model_places *places)
 {
-    static const double SOME_LOSS = 0.01, MUCH_LOSS = 0.1;
+    static const double MUCH_LOSS = 0.1, FAILOVER_LOSS = 0.25;
     const model_settings *s = places->run->settings;
-    const uint64_t dropped = counts->dropped_at_agents + counts->dropped_at_links;
-    if (exceeds_share_of_traffic(counts->dropped_at_links, places, MUCH_LOSS) &&
-        has_links_in_series(s) && has_mixed_packet_sizes(s))
-        line(user, MODEL_UNRELIABLE "packets of different sizes saturated one of several links in "
-                   "series, and fluid mode may underestimate the loss behind it. " CHECK_FLUID);
-    if (exceeds_share_of_traffic(counts->dropped_at_agents, places, MUCH_LOSS) &&
-        has_packet_limit_with_byte_buffer(places))
-        line(user, MODEL_UNRELIABLE "an agent with a buffer in bytes was far above its limit in "
-                   "packets per second, and fluid mode may underestimate the delay there. "
-                   CHECK_FLUID);
-    if (exceeds_share_of_traffic(dropped, places, SOME_LOSS) && mixes_packets_with_fluid(s))
-        line(user, MODEL_UNRELIABLE "packet-level and fluid traffic shared full queues, where "
-                   "fluid mode drops too much of the fluid. Give each section a `step` in which "
-                   "the slowest queue serves at least 100 of its packets. " CHECK_FLUID);
-    if (inherits_loss_of_warm_up(counts, places))
-        line(user, MODEL_UNRELIABLE "an overload ended near the end of the warm-up, and fluid mode "
-                   "may count loss of the warm-up as measured. Change scenario.warm-up, or use a "
-                   "shorter `step`. " CHECK_FLUID);
-}
-
-/* `signalling-priority` applies to the queues of agents, so it is no remedy if the drops at links
- * alone call for the note. `effect` continues the first sentence, and `advice` always applies. */
-static void tell_dropped_signalling(const model_settings *s, bool links_suffice, const char *effect,
-                                    const char *advice, void (*line)(void *user, const char *text),
-                                    void *user)
-{
-    const bool priority_helps = !links_suffice && !s->home_agents->signalling_priority;
-    g_autofree char *text = g_strdup_printf(
-        MODEL_UNRELIABLE "full %s dropped signalling, %s. %s%s", links_suffice ? "links" : "queues",
-        effect, priority_helps ? "Set home-agents.signalling-priority = on. " : "", advice);
-    line(user, text);
+    return (exceeds_share_of_traffic(counts->dropped_at_links, places, MUCH_LOSS) &&
+            has_links_in_series(s) && has_mixed_packet_sizes(s)) ||
+           (exceeds_share_of_traffic(counts->dropped_at_agents, places, MUCH_LOSS) &&
+            has_packet_limit_with_byte_buffer(places)) ||
+           (exceeds_share_of_traffic(counts->dropped_at_agents, places, FAILOVER_LOSS) &&
+            s->n_failures > 0 && s->system->kind != MODEL_SYSTEM_NONE);
 }
 
 /* A policy that reacts to queue lengths amplifies small errors in what full queues drop. */
-static void note_misled_policy(const model_weaknesses *counts, const model_places *places,
-                               void (*line)(void *user, const char *text), void *user)
+static bool fluid_misleads_policy(const model_weaknesses *counts, const model_places *places)
 {
     static const double LOSS_WITH_SIGNALLING = 0.04, LOSS_WITH_FRAGMENTS = 0.1;
     const model_settings *s = places->run->settings;
     const uint64_t dropped = counts->dropped_at_agents + counts->dropped_at_links;
     if (!model_has_reassignment_by_queue(s))
-        return;
-    if (!s->home_agents->signalling_priority &&
-        exceeds_share_of_traffic(dropped, places, LOSS_WITH_SIGNALLING))
-        tell_dropped_signalling(
-            s, exceeds_share_of_traffic(counts->dropped_at_links, places, LOSS_WITH_SIGNALLING),
-            "which fluid mode only estimates, and the policy reacts to queue lengths", CHECK_FLUID,
-            line, user);
-    if (has_fragments(s) && exceeds_share_of_traffic(dropped, places, LOSS_WITH_FRAGMENTS))
-        line(user, MODEL_UNRELIABLE "full queues dropped fragments, which fluid mode only "
-                   "estimates, and the policy reacts to queue lengths. Lower `packet-size` until "
-                   "packets fit the tunnel. " CHECK_FLUID);
+        return false;
+    return (!s->home_agents->signalling_priority &&
+            exceeds_share_of_traffic(dropped, places, LOSS_WITH_SIGNALLING)) ||
+           (has_fragments(s) && exceeds_share_of_traffic(dropped, places, LOSS_WITH_FRAGMENTS));
 }
 
-/* How full queues affect the protocols and the policy. */
-static void note_fluid_protocols(const model_weaknesses *counts, const model_places *places,
-                                 void (*line)(void *user, const char *text), void *user)
+static void note_fluid_weaknesses(const model_weaknesses *counts, const model_places *places,
+                                  GArray *notes)
 {
-    static const double MANY_REGISTRATIONS = 0.35, MANY_WITH_FAILURES = 0.2, FAILOVER_LOSS = 0.25;
+    static const double MANY_REGISTRATIONS = 0.35, MANY_WITH_FAILURES = 0.2, SOME_LOSS = 0.01;
     const model_settings *s = places->run->settings;
-    const double many = s->n_failures > 0 ? MANY_WITH_FAILURES : MANY_REGISTRATIONS;
-    if (spoils_signalling(counts, &counts->signalling, many))
-        tell_dropped_signalling(s, spoils_signalling(counts, &counts->signalling_at_links, many),
-                                "and fluid mode only estimates which messages they drop",
-                                CHECK_FLUID, line, user);
-    note_misled_policy(counts, places, line, user);
-    if (exceeds_share_of_traffic(counts->dropped_at_agents, places, FAILOVER_LOSS) &&
-        s->n_failures > 0 && s->system->kind != MODEL_SYSTEM_NONE)
-        line(user, MODEL_UNRELIABLE "agents were heavily overloaded in a run with a failover, and "
-                   "fluid mode may underestimate the outages. " CHECK_FLUID);
+    const uint64_t dropped = counts->dropped_at_agents + counts->dropped_at_links;
+    if (spoils_signalling(counts, s->n_failures > 0 ? MANY_WITH_FAILURES : MANY_REGISTRATIONS) ||
+        fluid_misleads_policy(counts, places) || overload_distorts_fluid(counts, places))
+        sim_notes_add(notes, "fluid-overload", NULL, NAN);
+    if (exceeds_share_of_traffic(dropped, places, SOME_LOSS) && mixes_packets_with_fluid(s))
+        sim_notes_add(notes, "fluid-mixed", NULL, NAN);
+    if (inherits_loss_of_warm_up(counts, places))
+        sim_notes_add(notes, "fluid-warm-up", NULL, NAN);
 }
 
 static void note_sample_weaknesses(const model_weaknesses *counts, const model_places *places,
-                                   void (*line)(void *user, const char *text), void *user)
+                                   GArray *notes)
 {
     static const double SOME_REGISTRATIONS = 0.02, SOME_LOSS = 0.01;
-    if (spoils_signalling(counts, &counts->signalling, SOME_REGISTRATIONS))
-        tell_dropped_signalling(
-            places->run->settings,
-            spoils_signalling(counts, &counts->signalling_at_links, SOME_REGISTRATIONS),
-            "and a sample of sessions has smaller bursts of signalling than all sessions",
-            "To avoid the sample, set mobile-nodes.scale = 1; --check-fluid tests only fluid mode",
-            line, user);
+    const model_settings *s = places->run->settings;
+    if (spoils_signalling(counts, SOME_REGISTRATIONS))
+        sim_notes_add(notes, "sample-signalling", NULL, NAN);
     if (has_slow_sessions_without_agent(counts, places, SOME_LOSS))
-        line(user, MODEL_UNRELIABLE "sessions that send less than a packet per second were without "
-                   "an agent, and a sample underestimates their delay. Loss and load are not "
-                   "affected; for delay, set mobile-nodes.scale = 1");
-    if (sample_explains_loss(counts, places))
-        line(user, MODEL_SMALL_SAMPLE ", whose load varies more than that of all sessions, may "
-                   "alone have caused the loss at the agents. Lower mobile-nodes.scale, and see "
-                   "whether the loss remains");
-    if (sample_distorts_balance(places->run->settings))
-        line(user, MODEL_SMALL_SAMPLE " overstates the peak load by several percent, because the "
-                   "policy does not even out the sampled rates. Lower mobile-nodes.scale until "
-                   "each agent has 625 simulated sessions");
-    if (sample_hinders_reassignment(places->run->settings))
-        line(user, MODEL_SMALL_SAMPLE " may overstate the peak load, because the policy reassigns "
-                   "sessions between agents that are near their session limits. Lower "
-                   "mobile-nodes.scale");
+        sim_notes_add(notes, "sample-delay", NULL, NAN);
+    if (sample_explains_loss(counts, places) || sample_distorts_balance(s) ||
+        sample_hinders_reassignment(s))
+        sim_notes_add(notes, "sample-too-small", NULL, NAN);
     if (sample_outpaces_reassignment(counts, places))
-        line(user, MODEL_UNRELIABLE "the sample shed load faster than agents can reassign single "
-                   "sessions, so loss and imbalance may be too low. Set mobile-nodes.scale = 1");
+        sim_notes_add(notes, "sample-pace", NULL, NAN);
 }
 
 static void note_steady_start_weaknesses(const model_weaknesses *counts, const model_places *places,
-                                         void (*line)(void *user, const char *text), void *user)
+                                         GArray *notes)
 {
     static const double SOME_REGISTRATIONS = 0.02, SOME_LOSS = 0.01;
-    if (spoils_signalling(counts, &counts->signalling, SOME_REGISTRATIONS))
-        tell_dropped_signalling(
-            places->run->settings,
-            spoils_signalling(counts, &counts->signalling_at_links, SOME_REGISTRATIONS),
-            "which steady-start assumes never happened before", MODEL_AVOID_STEADY_START, line,
-            user);
-    if (exceeds_share_of_traffic(counts->dropped_at_links, places, SOME_LOSS))
-        line(user, MODEL_UNRELIABLE "a link was saturated, but steady-start places sessions as if "
-                   "agents carried all their traffic. " MODEL_AVOID_STEADY_START);
+    if (spoils_signalling(counts, SOME_REGISTRATIONS) ||
+        exceeds_share_of_traffic(counts->dropped_at_links, places, SOME_LOSS))
+        sim_notes_add(notes, "steady-start-overload", NULL, NAN);
     if (start_outpaces_reassignment(counts, places))
-        line(user, MODEL_UNRELIABLE "an agent reassigned sessions as fast as it could, but "
-                   "steady-start assumes a higher rate, so loss and imbalance may be too low. "
-                   MODEL_AVOID_STEADY_START);
+        sim_notes_add(notes, "steady-start-pace", NULL, NAN);
 }
 
 void model_weaknesses_notes(const model_weaknesses *counts, const model_places *places,
-                            void (*line)(void *user, const char *text), void *user)
+                            GArray *notes)
 {
     const model_settings *s = places->run->settings;
-    if (model_is_approximated(s, MODEL_FLUID)) {
-        note_fluid_protocols(counts, places, line, user);
-        note_fluid_queues(counts, places, line, user);
-    }
+    if (model_is_approximated(s, MODEL_FLUID))
+        note_fluid_weaknesses(counts, places, notes);
     if (model_is_approximated(s, MODEL_SAMPLE))
-        note_sample_weaknesses(counts, places, line, user);
+        note_sample_weaknesses(counts, places, notes);
     if (model_start_is_steady(s))
-        note_steady_start_weaknesses(counts, places, line, user);
+        note_steady_start_weaknesses(counts, places, notes);
 }

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "models/hosts/places.h"
+#include "sim/engine/note.h"
 
 /* Signalling messages that full queues have dropped. */
 typedef struct model_dropped_signalling {
@@ -16,7 +17,6 @@ typedef struct model_dropped_signalling {
 typedef struct model_weaknesses {
     uint64_t updates;               /* Binding Updates that agents have received */
     model_dropped_signalling signalling;            /* at agents and links */
-    model_dropped_signalling signalling_at_links;
     uint64_t dropped_at_agents, dropped_at_links;           /* packets of flows, by full queues */
     uint64_t dropped_early;         /* those of them whose batch's step began in the warm-up */
     double early_steps_ns;          /* the length of that step, summed over these packets */
@@ -31,7 +31,6 @@ void model_weaknesses_traced(model_weaknesses *counts, const model_places *place
                              const model_traced *traced);
 void model_weaknesses_lost(model_weaknesses *counts, const sim_packet *packet, unsigned cause,
                            int64_t warm_up_ns);
-/* Calls `line` with a note that begins with MODEL_UNRELIABLE for each condition that was met. The
- * notes have no numbers, so that replications print them once. */
+/* Appends a sim_note for each kind of condition that was met. */
 void model_weaknesses_notes(const model_weaknesses *counts, const model_places *places,
-                            void (*line)(void *user, const char *text), void *user);
+                            GArray *notes);

@@ -9,13 +9,13 @@
 #include "models/config/groups.h"
 #include "models/measure/metric.h"
 #include "sim/engine/engine.h"
+#include "sim/engine/note.h"
 #include "sim/engine/sink.h"
 #include "sim/engine/tap.h"
 
-/* Checks settings and traces. Calls line(), unless NULL, for each remark on the input. False with
- * *error. */
-bool model_check(const sim_config *config, void (*line)(void *user, const char *text), void *user,
-                 GError **error);
+/* Checks settings and traces. Appends the sim_note that need no run to `notes`, unless that is
+ * NULL. False with *error. */
+bool model_check(const sim_config *config, GArray *notes, GError **error);
 
 typedef struct model_world model_world;
 
@@ -47,6 +47,5 @@ const char *model_world_name(const model_world *world, const mip6_addr *address)
 /* The run's fingerprint, 32 hexadecimal digits and a NUL. */
 void model_world_fingerprint(const model_world *world, char out[33]);
 
-/* Calls line() with each remark for the user, such as oddities of a trace. */
-void model_world_notes(const model_world *world, void (*line)(void *user, const char *text),
-                       void *user);
+/* Appends the sim_note of a run that has ended. They include those of model_check. */
+void model_world_notes(const model_world *world, GArray *notes);

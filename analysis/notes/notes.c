@@ -166,7 +166,8 @@ const char *analysis_note_text(const analysis_note *note)
 {
     if (!note->kind->advice || note->older_text)
         return analysis_note_finding(note);
-    return analysis_print("%s. %s", analysis_note_finding(note),
+    const char *finding = analysis_note_finding(note);
+    return analysis_print("%s%s %s", finding, g_str_has_suffix(finding, "?") ? "" : ".",
                           fill_placeholders(note->kind->advice, note));
 }
 

@@ -31,16 +31,7 @@ static bool policy_keeps_nodes_near(const model_settings *s, const model_reach *
              policy == &model_policy_oracle);
 }
 
-/* How to keep nodes at their own site, or NULL. A lower `capacity` of the site is no
- * remedy, because it would push the site's own nodes across the link. Free with g_free. */
-static char *advice_to_keep_near(const model_reach *reach)
-{
-    return reach->spill_over_key ? g_strdup_printf("set policy.%s = 100 %%", reach->spill_over_key)
-                                 : g_strdup(reach->remedy);
-}
-
-/* Returns NULL if the backhaul of this site is no hazard. Free with g_free. */
-static char *backhaul_warning(const model_settings *s, const model_reach *reach, uint32_t site)
+static bool has_narrow_backhaul(const model_settings *s, uint32_t site)
 {
     const double link_bps = (double)model_site(s->sites, site)->backhaul.rate_bps;
     double agents_bps = 0;
@@ -52,31 +43,17 @@ static char *backhaul_warning(const model_settings *s, const model_reach *reach,
         agents_bps += bps > 0 ? (double)bps : INFINITY;
         n_agents++;
     }
-    if (agents_bps <= link_bps || n_agents == s->n_agents)
-        return NULL;
-    const char *name = model_site_name(s->sites, site);
-    g_autofree char *advice = advice_to_keep_near(reach);
-    GString *text = g_string_new(NULL);
-    g_string_printf(text, "the backhaul of site %s is slower than its agents. The policy cannot "
-                    "see the link, and may overload it by serving nodes away from their own site. "
-                    "Raise `rate` of [site %s]", name, name);
-    if (advice)
-        g_string_append_printf(text, "; or %s, which helps unless a site is overloaded or fails",
-                               advice);
-    return g_string_free(text, FALSE);
+    return agents_bps > link_bps && n_agents < s->n_agents;
 }
 
-void model_backhaul_warnings(const model_settings *s, void (*line)(void *user, const char *text),
-                             void *user)
+void model_backhaul_notes(const model_settings *s, GArray *notes)
 {
     if (!s->sites)
         return;
     const model_reach reach = model_reach_of(s);
     if (policy_keeps_nodes_near(s, &reach))
         return;
-    for (uint32_t site = 0; site < s->sites->n; site++) {
-        g_autofree char *text = backhaul_warning(s, &reach, site);
-        if (text)
-            line(user, text);
-    }
+    for (uint32_t site = 0; site < s->sites->n; site++)
+        if (has_narrow_backhaul(s, site))
+            sim_notes_add(notes, "narrow-backhaul", model_site_name(s->sites, site), NAN);
 }

@@ -5,7 +5,6 @@
 #include <math.h>
 
 #include "models/config/demand.h"
-#include "models/config/narrow_backhaul.h"
 #include "models/config/server.h"
 #include "models/config/support.h"
 #include "models/config/support_conditions.h"
@@ -58,7 +57,7 @@ int64_t model_start_placed_until_ns(const model_settings *s)
     return MIN(ns, start_first_change_ns(s));
 }
 
-/* ---- notes ------------------------------------------------------------------------------- */
+/* ---- a rushed start ---------------------------------------------------------------------- */
 
 /* Does the policy send all sessions between two load reports to the same agents? A policy that
  * assigns no sessions cannot, even if it is from a file. */
@@ -91,7 +90,7 @@ static double start_relative_demand(const model_settings *s)
 /* During the lag of the reports an agent gets lag / window of the demand too much. That excess ends
  * at the rate at which sessions do, so it lasts for about the square of `ramp_ns` over the window.
  * If sessions never end, only reassignments can remove it. */
-static bool start_is_rush(const model_settings *s)
+bool model_start_is_rushed(const model_settings *s)
 {
     static const double HARMLESS_EXCESS = 0.1;      /* of the smallest agent's capacity */
     const model_mobile_nodes_config *nodes = s->mobile_nodes;
@@ -100,40 +99,12 @@ static bool start_is_rush(const model_settings *s)
     const double window_ns = (double)nodes->start_window_ns;
     const double warm_up_ns = (double)s->scenario->warm_up_ns;
     /* The nodes of a trace enter when the trace says so. */
-    if (s->n_agents < 2 || model_has_trace(s) || (!is_permanent && warm_up_ns >= length_ns) ||
-        !start_herds(s))
+    if (nodes->steady_start || s->n_agents < 2 || model_has_trace(s) ||
+        (!is_permanent && warm_up_ns >= length_ns) || !start_herds(s))
         return false;
     const double excess_ns = (double)model_start_report_lag_ns(s) * start_relative_demand(s);
     if (is_permanent && !s->policy_class->policy->look)
         return excess_ns > HARMLESS_EXCESS * window_ns;
     const double ramp_ns = sqrt(length_ns * excess_ns);
     return warm_up_ns < fmin(length_ns, fmax(ramp_ns, ramp_ns * ramp_ns / window_ns / 2));
-}
-
-#define RUSH "the start may bias the results: the first nodes register faster than agents can " \
-             "report their load, which can unbalance the agents beyond the warm-up, as after " \
-             "an outage. Unless that is intended, "
-
-static void remember_warning(void *has_warning, const char *text)
-{
-    (void)text;
-    *(bool *)has_warning = true;
-}
-
-/* A steady start is no remedy if a backhaul may be saturated, since such a run is unreliable. */
-static bool steady_start_would_help(const model_settings *s)
-{
-    bool has_narrow_backhaul = false;
-    model_backhaul_warnings(s, remember_warning, &has_narrow_backhaul);
-    g_autofree char *obstacle = model_obstacle(s, MODEL_STEADY_START, NULL);
-    return !obstacle && !has_narrow_backhaul;
-}
-
-const char *model_start_note(const model_settings *s)
-{
-    if (s->mobile_nodes->steady_start || !start_is_rush(s))
-        return NULL;
-    return steady_start_would_help(s) ? RUSH "set mobile-nodes.steady-start = on"
-        : RUSH "lengthen mobile-nodes.start-window, with twice that as scenario.warm-up, until "
-               "`check` no longer prints this";
 }

@@ -16,6 +16,6 @@ int64_t model_start_report_lag_ns(const model_settings *settings);
 int64_t model_start_reported_ns(const model_settings *settings);
 /* With a steady start, sessions that arrive before this time are placed like the first ones. */
 int64_t model_start_placed_until_ns(const model_settings *settings);
-/* Says why a start without `steady-start` may bias the results; NULL if it does not. Static
- * storage. The text has no numbers, so that a sweep prints it once. */
-const char *model_start_note(const model_settings *settings);
+/* Do the first nodes register so much faster than agents report their load that the agents stay
+ * unbalanced beyond the warm-up? Never with `steady-start`. */
+bool model_start_is_rushed(const model_settings *settings);

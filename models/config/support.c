@@ -2,6 +2,7 @@
 
 #include "models/config/support.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "models/config/config_nodes.h"
@@ -211,8 +212,7 @@ model_reach model_reach_of(const model_settings *s)
     const model_feature *rows = model_features(&n);
     for (const model_feature *row = rows; !model_has_policy_file(s) && row < rows + n; row++) {
         const model_reach *own = &row->reach;
-        if ((own->spill_over_key || own->is_nearest_only || own->remedy) &&
-            has_feature(s, &use, row))
+        if ((own->spill_over_key || own->is_nearest_only) && has_feature(s, &use, row))
             reach = *own;
     }
     return reach;
@@ -225,7 +225,7 @@ bool model_is_approximated(const model_settings *s, model_approximation approxim
                                          : s->mobile_nodes->steady_start;
 }
 
-/* ---- errors and warnings --------------------------------------------------------------------- */
+/* ---- errors and notes ------------------------------------------------------------------------ */
 
 /* The features for which an approximation of the scenario is refused, or NULL. */
 static char *refused_features(const model_settings *s, model_approximation approximation)
@@ -263,23 +263,33 @@ bool model_support_check(const model_settings *s, GError **error)
                            "remove step", by_fluid);
 }
 
-void model_support_warnings(const model_settings *s, void (*line)(void *user, const char *text),
-                            void *user)
+/* If the approximation is ignored, the features that it does not support are irrelevant. */
+static void note_obstacles(const model_settings *s, model_approximation approximation,
+                           GArray *notes)
 {
-    static const struct { const char *name, *advice; } words[MODEL_N_APPROXIMATIONS] = {
-        [MODEL_FLUID] = {"fluid mode", "Remove `step`, or test it with `compare --check-fluid`"},
-        [MODEL_SAMPLE] = {"a sample of sessions", "Set mobile-nodes.scale = 1"},
-        [MODEL_STEADY_START] = {"steady-start", MODEL_AVOID_STEADY_START}};
-    for (model_approximation a = 0; a < MODEL_N_APPROXIMATIONS; a++) {
-        model_support level;
-        g_autofree char *features = model_is_approximated(s, a) ? model_obstacle(s, a, &level)
-                                                                : NULL;
-        if (!features)
+    static const char *const unsupported[MODEL_N_APPROXIMATIONS] = {
+        [MODEL_FLUID] = "fluid-unsupported",
+        [MODEL_SAMPLE] = "sample-unsupported",
+        [MODEL_STEADY_START] = "steady-start-unsupported"};
+    model_support level;
+    g_free(model_obstacle(s, approximation, &level));
+    const char *id = level == MODEL_IGNORED ? "steady-start-ignored" : unsupported[approximation];
+    g_auto(keys_in_use) use = keys_in_use_of(s->config);
+    if (level == MODEL_UNSUPPORTED && use.undeclared)
+        sim_notes_add(notes, id, use.undeclared, NAN);
+    size_t n;
+    const model_feature *rows = model_features(&n);
+    for (const model_feature *row = rows; level != MODEL_SUPPORTED && row < rows + n; row++) {
+        if (row->with[approximation].level != level || !has_feature(s, &use, row))
             continue;
-        g_autofree char *text = g_strdup_printf(
-            MODEL_UNRELIABLE "%s %s %s. %s", words[a].name,
-            level == MODEL_IGNORED ? "has no effect with" : "does not support", features,
-            words[a].advice);
-        line(user, text);
+        const char *key = g_hash_table_lookup(use.first_by_row, row);
+        sim_notes_add(notes, id, key ? key : row->name, NAN);
     }
+}
+
+void model_support_notes(const model_settings *s, GArray *notes)
+{
+    for (model_approximation a = 0; a < MODEL_N_APPROXIMATIONS; a++)
+        if (model_is_approximated(s, a))
+            note_obstacles(s, a, notes);
 }

@@ -6,16 +6,7 @@
 #pragma once
 
 #include "models/config/config.h"
-
-/* Each note that doubts an approximation begins with these words, so that readers of a results
- * file can find it. */
-#define MODEL_UNRELIABLE "the results are unreliable: "
-/* The beginning of the note that asks for a larger sample, which `plan` takes by itself. */
-#define MODEL_SMALL_SAMPLE MODEL_UNRELIABLE "a sample of this size"
-/* The advice of each such note on a steady start. A longer warm-up alone would not end the note. */
-#define MODEL_AVOID_STEADY_START \
-    "To simulate the start instead, set mobile-nodes.steady-start = off, with a long warm-up " \
-    "(several session lengths)"
+#include "sim/engine/note.h"
 
 typedef enum model_approximation {
     MODEL_FLUID,            /* `step` of [traffic] */
@@ -42,10 +33,9 @@ char *model_obstacle(const model_settings *settings, model_approximation approxi
 bool model_is_approximated(const model_settings *settings, model_approximation approximation);
 /* False with *error if the scenario asks for an approximation that refuses one of its features. */
 bool model_support_check(const model_settings *settings, GError **error);
-/* Calls `line` with a warning for each approximation that the scenario asks for, although it does
- * not support one of the scenario's features. */
-void model_support_warnings(const model_settings *settings,
-                            void (*line)(void *user, const char *text), void *user);
+/* Appends a sim_note for each feature of the scenario that an approximation in use does not
+ * support. */
+void model_support_notes(const model_settings *settings, GArray *notes);
 
 /* ---- the table ------------------------------------------------------------------------------- */
 
@@ -60,7 +50,6 @@ typedef enum model_herding {
 typedef struct model_reach {
     const char *spill_over_key;     /* only above the load that this key of [policy] sets */
     bool is_nearest_only;           /* never, while a nearer agent can serve */
-    const char *remedy;             /* advice that keeps nodes at their site; may be NULL */
 } model_reach;
 
 typedef struct model_feature {
@@ -78,8 +67,8 @@ typedef struct model_feature {
     bool (*applies)(const model_settings *settings);
     /* The rest is for the rows of policies. */
     bool evens_out;             /* it corrects random differences between the agents' loads */
-    model_herding herding;      /* see model_start_note */
-    model_reach reach;          /* see model_backhaul_warnings */
+    model_herding herding;      /* see model_start_is_rushed */
+    model_reach reach;          /* see model_backhaul_notes */
 } model_feature;
 
 /* Static storage. */

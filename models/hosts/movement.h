@@ -14,9 +14,8 @@ void model_movement_free(model_movement *movement);
 uint32_t model_movement_n_nodes(const model_movement *movement);
 /* Name of a node, which may be in buf. */
 const char *model_movement_name(const model_movement *movement, uint32_t node, char buf[16]);
-/* Calls line() for each remark on the input, such as "time shifted by -25200 s". */
-void model_movement_notes(const model_movement *movement,
-                          void (*line)(void *user, const char *text), void *user);
+/* Appends the sim_note of the mobility models. */
+void model_movement_notes(const model_movement *movement, GArray *notes);
 
 /* When a node's session begins (0: the node exists from the start) and ends. For a node without a
  * session, 0 and SIM_NEVER. */

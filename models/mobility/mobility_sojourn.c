@@ -2,6 +2,7 @@
  * Nodes have no coordinates. The process has no memory, so it is stationary from the start.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include <math.h>
 #include <stddef.h>
 
 #include "models/base/keys.h"
@@ -92,11 +93,10 @@ static void sojourn_next(model_mobility *m, uint32_t index, model_leg *leg)
     leg->cell = node->cell;
 }
 
-static void sojourn_notes(const model_mobility *m, void (*line)(void *user, const char *text),
-                          void *user)
+static void sojourn_notes(const model_mobility *m, GArray *notes)
 {
     if (m->env.n_cells == 1)
-        line(user, "one access cell: no handovers");
+        sim_notes_add(notes, "single-cell", NULL, NAN);
 }
 
 static const model_mobility_class sojourn_class = {

@@ -236,7 +236,7 @@ void model_trace_init(model_trace *trace, const model_trace_class *cls,
                             .x_max_mm = INT64_MIN, .y_max_mm = INT64_MIN,
                             .nodes = g_array_new(FALSE, FALSE, sizeof(model_trace_node)),
                             .names = g_string_chunk_new(4096),
-                            .notes = g_ptr_array_new_with_free_func(g_free) };
+                            .notes = sim_notes_new() };
 }
 
 void model_trace_free(model_trace *trace)
@@ -245,7 +245,7 @@ void model_trace_free(model_trace *trace)
         g_array_unref(model_trace_node_at(trace, i)->points);
     g_array_unref(trace->nodes);
     g_string_chunk_free(trace->names);
-    g_ptr_array_unref(trace->notes);
+    g_array_unref(trace->notes);
     g_free(trace);
 }
 
@@ -291,12 +291,12 @@ void model_trace_next(model_trace_node *node, model_leg *leg)
     leg->y1_mm = at->y_mm;
 }
 
-void model_trace_note(GPtrArray *notes, const char *format, ...)
+void model_trace_note(model_trace *trace, const char *id, uint64_t count, int64_t first_line)
 {
-    va_list args;
-    va_start(args, format);
-    g_ptr_array_add(notes, g_strdup_vprintf(format, args));
-    va_end(args);
+    g_autofree char *line = first_line > 0 ? g_strdup_printf("%" G_GINT64_FORMAT, first_line)
+                                           : NULL;
+    if (count > 0)
+        sim_notes_add(trace->notes, id, line, (double)count);
 }
 
 bool model_trace_count(model_trace *trace, const model_trace_input *in, int64_t line,

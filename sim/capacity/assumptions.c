@@ -163,22 +163,6 @@ static char *health_assumption(void)
         100 * CAPACITY_MOST_LOSS);
 }
 
-/* Did all values give the same first run? */
-static bool runs_are_identical(const capacity_answer *a, analysis_results *results)
-{
-    ANALYSIS_EACH(const capacity_policy, p, a->policies) {
-        g_autoptr(GPtrArray) tried = capacity_tried(p);
-        g_autoptr(GArray) first_runs = g_array_new(FALSE, FALSE, sizeof(int64_t));
-        ANALYSIS_EACH(const capacity_try, t, tried)
-            g_array_append_vals(first_runs, t->run_ids->data, 1);
-        g_autofree char *ids = analysis_ids(first_runs);
-        if (tried->len < 2 || analysis_number(results, "SELECT count(DISTINCT fingerprint) FROM"
-                                                       " run WHERE run_id IN (%s)", ids) > 1)
-            return false;
-    }
-    return true;
-}
-
 static void add_agent_assumptions(const capacity_answer *a, GPtrArray *lines)
 {
     ANALYSIS_EACH(const capacity_policy, p, a->policies) {
@@ -320,8 +304,5 @@ GPtrArray *capacity_assumptions(const GPtrArray *years, analysis_results *result
         "Requirements apply to means over replications of %s each, less a warm-up of %s.",
         sim_plan_param(low->plan, "scenario.duration"),
         sim_plan_param(low->plan, "scenario.warm-up")));
-    if (runs_are_identical(last, results))
-        g_ptr_array_add(lines, g_strdup_printf("All values gave identical runs: %s makes no "
-                                               "difference in this range.", q->key));
     return lines;
 }

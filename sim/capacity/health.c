@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/omitted.h"
-#include "analysis/base/transient.h"
+#include "analysis/notes/collect.h"
 #include "sim/capacity/values.h"
 
 #define UNEXCUSED_LOSS "unexcused loss"     /* without that of sessions which may be rejected */
@@ -207,7 +207,8 @@ void capacity_add_runs(const capacity_policy *p, analysis_results *results, capa
         derive_health_values(p, t);
     }
     g_autofree char *ids = analysis_ids(t->run_ids);
-    t->has_transient = analysis_has_transient(results, ids);
+    g_clear_pointer(&t->notes, g_ptr_array_unref);
+    t->notes = analysis_notes_collect(results, ids);
     t->postponed_loss = postponed_loss_of(t);
     t->censored_metric = censored_metric_of(p, results, t);
     if (t->postponed_loss > 0 && !tolerates_full_queues(p, t->postponed_loss))

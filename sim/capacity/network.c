@@ -205,7 +205,6 @@ capacity_network *capacity_network_new(const sim_config *config)
         n->nodes = model_demand_nodes(d);
         n->crowd = (double)s->mobile_nodes->crowd;
         n->scale = s->mobile_nodes->scale;
-        n->start_note = model_start_note(s);
         n->narrow_links = describe_narrow_links(s);
         n->has_failures = s->n_failures > 0;
         read_measured_period(n, s, d);

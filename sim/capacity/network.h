@@ -40,7 +40,6 @@ typedef struct capacity_network {
     char *kinds;                /* capacity_kind of each agent, to compare networks */
     char *capacities;           /* "4 of 10 Mbit/s, 1 of 40 Mbit/s at lyon" */
     char *narrow_links;         /* "`rate` of [site c], 100 kbit/s": links of limited rate; or "" */
-    const char *start_note;     /* see model_start_note */
     bool has_trace;
     bool herds;                 /* the policy may send a burst of sessions to one agent */
     bool has_sessions;          /* nodes arrive and leave at random */

@@ -63,19 +63,6 @@ const char *capacity_fault_text(const capacity_try *t)
                     : "an agent is overloaded in some runs, or for a long time";
 }
 
-const char *capacity_bias_text(const capacity_question *q, const capacity_policy *p)
-{
-    const capacity_try *limit = capacity_limit(q, p), *beyond = capacity_deciding(q, p);
-    const char *const notes[] = {limit->unreliable, beyond->unreliable, limit->network->start_note,
-                                 beyond->network->start_note};
-    for (size_t i = 0; i < G_N_ELEMENTS(notes); i++)
-        if (notes[i])
-            return notes[i];
-    return limit->has_transient || beyond->has_transient
-        ? "queues outlasted the warm-up. Lengthen scenario.warm-up until the answer no longer "
-          "changes" : NULL;
-}
-
 /* "8 s", "12 min". */
 static const char *rounded_time_text(double seconds)
 {
@@ -210,27 +197,6 @@ static void remark_on_hidden_failure(remark_list *list, const capacity_policy *p
                    why);
 }
 
-static void warn_of_doubts(remark_list *list, const capacity_policy *p, const capacity_try *t)
-{
-    const capacity_network *n = t->network;
-    const char *bias = capacity_bias_text(list->year->question, p);
-    if (t->caveat && (t->stated.holds || capacity_first_unmet(p, t)))
-        add_remark(list, "With %s, %s.", named_try(list, t), capacity_caveat_text(t));
-    if (t->stated.holds && !n->has_downloads &&
-        capacity_mean(capacity_busiest(p, t->index), "busiest_load") > 1)
-        add_remark(list, "Warning: the requirements allow the busiest %s to be overloaded at "
-                   "times. 'busiest_load<100 %%' would rule that out.",
-                   capacity_noun(list->year->question));
-    if (t->is_unsettled)
-        add_remark(list, "The answer may still depend on the size of the sample, which understates "
-                   "what the agents can carry: --no-sample decides.");
-    if (!n->has_trace && n->started_s > n->warm_up_s + 0.05 * (n->end_s - n->warm_up_s))
-        add_remark(list, "Nodes are still starting until %g s, after the warm-up: a longer "
-                   "scenario.warm-up may change this.", n->started_s);
-    if (bias)
-        add_remark(list, "Warning: %s.", bias);
-}
-
 static void remark_on_search(remark_list *list, const capacity_policy *p, bool is_decisive)
 {
     const capacity_question *q = list->year->question;
@@ -245,7 +211,8 @@ static void remark_on_search(remark_list *list, const capacity_policy *p, bool i
         add_remark(list, "More replications might show that %s would do%s too.",
                    named_try(list, beyond),
                    !q->crashes ? "" : t->recovery ? " after a crash" : " for a planned outage");
-    warn_of_doubts(list, p, t);
+    if (t->caveat && (t->stated.holds || capacity_first_unmet(p, t)))
+        add_remark(list, "With %s, %s.", named_try(list, t), capacity_caveat_text(t));
     end_search_remarks(list);
 }
 
@@ -347,7 +314,7 @@ GPtrArray *capacity_remarks(const GPtrArray *years, guint policy)
     return list.lines;
 }
 
-/* ---- remarks for all policies ---------------------------------------------------------------- */
+/* ---- the table of values --------------------------------------------------------------------- */
 
 static bool any_search_omits_failures(const GPtrArray *years, guint index)
 {
@@ -369,37 +336,4 @@ char *capacity_table_remark(const GPtrArray *years)
     return values->len == 0 ? NULL : g_strdup_printf(
         "With %s, the last sample did not simulate every failure, so another may cost more than "
         "the one in the table.", capacity_named_value(q, values->str));
-}
-
-GPtrArray *capacity_general_remarks(const GPtrArray *years)
-{
-    const capacity_answer *first = years->pdata[0];
-    const GPtrArray *requirements = first->question->requirements;
-    const char *noun = capacity_noun(first->question);
-    GPtrArray *lines = g_ptr_array_new_with_free_func(g_free);
-    bool on_loss = false, on_downloads = false;
-    ANALYSIS_EACH(const analysis_requirement, r, requirements) {
-        on_loss = on_loss || capacity_is_about(r, CAPACITY_LOSS_METRICS);
-        on_downloads = on_downloads || capacity_is_about(r, CAPACITY_DOWNLOAD_METRICS);
-    }
-    const bool limits_peak = capacity_limit_on(requirements, "busiest_load") != NULL;
-    if (!limits_peak && capacity_limit_on(requirements, "mean_load"))
-        g_ptr_array_add(lines, g_strdup_printf(
-            "mean_load averages over all %ss and over time. To limit the busiest %s at its peak, "
-            "require busiest_load.", noun, noun));
-    if (!limits_peak && capacity_limit_on(requirements, "peak_load"))
-        g_ptr_array_add(lines, g_strdup_printf(
-            "peak_load averages the load of the busiest %s over time. To limit its peak, require "
-            "busiest_load.", noun));
-    if (on_loss && !on_downloads &&
-        capacity_nearest(first->policies->pdata[0])->network->has_downloads)
-        g_ptr_array_add(lines, g_strdup(
-            "Warning: elastic traffic slows down instead of losing packets, so loss does not "
-            "measure its service. Require a download time, such as 'download_time_mean<2 s'."));
-    if (first->question->method->crash_obstacle)
-        g_ptr_array_add(lines, g_strdup_printf(
-            "Warning: a crash may need more, but was not simulated, since a sample cannot "
-            "represent %s. Change that in the scenario, or add --no-sample.",
-            first->question->method->crash_obstacle));
-    return lines;
 }

@@ -4,11 +4,13 @@
 
 #include <math.h>
 
+#include "analysis/notes/print.h"
 #include "sim/capacity/answer.h"
 #include "sim/capacity/assumptions.h"
 #include "sim/capacity/judge.h"
 #include "sim/capacity/ranking.h"
 #include "sim/capacity/remarks.h"
+#include "sim/capacity/warnings.h"
 #include "sim/record/answer.h"
 
 static void add_text(GArray *texts, const char *part, const char *text)
@@ -53,7 +55,8 @@ static GArray *plan_texts_of(const GPtrArray *years, analysis_results *results)
         add_text(texts, "answer", summary);
         add_texts(texts, "detail", capacity_remarks(years, i));
     }
-    add_texts(texts, "warning", capacity_general_remarks(years));
+    g_autoptr(GPtrArray) notes = capacity_notes(years, results);
+    add_texts(texts, "warning", analysis_notes_messages(notes, false));
     if (headroom)
         add_text(texts, "headroom", headroom);
     add_texts(texts, "assumption", capacity_assumptions(years, results));

@@ -112,9 +112,24 @@ capacity_range *capacity_current_range(capacity_policy *p)
 
 /* ---- tries ---------------------------------------------------------------------------------- */
 
+/* A sample that is too small is no doubt, since the search enlarges it. */
+const analysis_note *capacity_doubt(const capacity_try *t)
+{
+    static const char *const ids[] = {
+        "fluid-unsupported", "fluid-overload", "fluid-mixed", "fluid-warm-up",
+        "sample-unsupported", "sample-signalling", "sample-pace", "sample-delay",
+        "steady-start-ignored", "steady-start-unsupported", "steady-start-overload",
+        "steady-start-pace", "round-robin-in-phase"};
+    const analysis_note *note = NULL;
+    for (size_t i = 0; t->notes && !note && i < G_N_ELEMENTS(ids); i++)
+        note = analysis_notes_find(t->notes, ids[i]);
+    return note;
+}
+
 bool capacity_is_firm(const capacity_verdict *v, const capacity_try *t)
 {
-    return v->is_significant && !(v->holds && t->caveat) && !t->is_unsettled && !t->unreliable;
+    return v->is_significant && !(v->holds && t->caveat) && !t->is_unsettled &&
+           !capacity_doubt(t);
 }
 
 bool capacity_fails_only_in_outage(const capacity_try *t)
@@ -147,7 +162,7 @@ void capacity_try_free(capacity_try *t)
     g_array_unref(t->run_ids);
     g_hash_table_unref(t->values);
     g_free(t->recovery);
-    g_free(t->unreliable);
+    g_clear_pointer(&t->notes, g_ptr_array_unref);
     g_free(t);
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "analysis/explain/explain.h"
+#include "analysis/notes/notes.h"
 #include "sim/capacity/network.h"
 #include "sim/capacity/outage.h"
 #include "sim/capacity/question.h"
@@ -72,8 +73,7 @@ typedef struct capacity_try {
     double postponed_loss;      /* least loss in the long run if queues still grow; otherwise 0 */
     const char *censored_metric;        /* borrowed: it is only a lower bound; or NULL */
     capacity_caveat caveat;
-    bool has_transient;         /* queues from the start outlasted the warm-up: see transient.h */
-    char *unreliable;           /* the runs' note that doubts an approximation, or NULL */
+    GPtrArray *notes;           /* analysis_note of all its runs; NULL before the first */
     bool is_unsettled;          /* see capacity_policy */
     capacity_fault fault;       /* the first check of health.h that it fails */
     capacity_verdict alone;     /* on this failure, by the requirements of capacity_current */
@@ -163,6 +163,8 @@ void capacity_forget(capacity_policy *policy, guint index);
 const capacity_verdict *capacity_current(const capacity_policy *policy, const capacity_try *t);
 capacity_range *capacity_current_range(capacity_policy *policy);
 bool capacity_is_relaxed(const capacity_policy *policy);
+/* Returns a note of the try's runs that casts doubt on their verdict, or NULL. */
+const analysis_note *capacity_doubt(const capacity_try *t);
 /* Does this verdict on a try stand without the word `probably`? */
 bool capacity_is_firm(const capacity_verdict *verdict, const capacity_try *t);
 /* Does a crash fail only a requirement on the failure itself, while the network recovers? */

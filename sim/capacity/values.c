@@ -4,7 +4,6 @@
 
 #include <math.h>
 
-#include "models/config/support.h"
 
 const capacity_link_kind capacity_link_kinds[CAPACITY_N_LINK_KINDS] = {
     {"backhaul_load", "site"}, {"home_link_load", "home-link"}, {"access_load", "access"},
@@ -110,10 +109,6 @@ void capacity_read_run(analysis_results *results, capacity_try *t, int64_t run_i
     capacity_set_value(t, CAPACITY_HIGHEST_LOAD, highest);
     if (t->recovery)
         read_outage(results, t, run_id);
-    if (!t->unreliable)
-        t->unreliable = analysis_text(results, "SELECT text FROM note WHERE run_id = %"
-            G_GINT64_FORMAT " AND text GLOB '" MODEL_UNRELIABLE "*'"
-            " AND text NOT GLOB '" MODEL_SMALL_SAMPLE "*'", run_id);
     if (t->run_ids->len > 1)
         return;
     t->events = (int64_t)analysis_number(results, "SELECT events FROM run WHERE run_id = %"

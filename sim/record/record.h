@@ -58,8 +58,6 @@ typedef struct sim_run_start {
 sim_sink *sim_record_begin(sim_record *record, const sim_run_start *start, GError **error);
 int64_t sim_record_run_id(const sim_record *record);
 
-/* record: a sim_record; void *, so that model_world_notes can call this. */
-void sim_record_note(void *record, const char *text);
 
 typedef enum sim_run_status {
     SIM_RUN_COMPLETE,

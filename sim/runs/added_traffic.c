@@ -2,6 +2,7 @@
 
 #include "sim/runs/added_traffic.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "models/config/config.h"
@@ -60,17 +61,24 @@ static bool is_added_by_file(const sim_config *config, const sim_section *traffi
     return false;
 }
 
-/* "adds a new section [traffic vidoe]; did you mean `video`?" Free with g_free. */
-static char *addition_text(const sim_config *config, const sim_section *added)
+/* Returns "; did you mean `video`?" for [traffic vidoe], or "". */
+static const char *traffic_name_hint(const sim_config *config, const sim_section *added)
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     const sim_section *other;
     for (size_t i = 0; (other = sim_config_instance(config, "traffic", i)); i++)
         if (other != added && *other->name)
             g_ptr_array_add(names, (gpointer)other->name);
-    const char *hint = *added->name && names->len > 0 ? sim_nearest_hint(added->name, names) : "";
-    return g_strdup_printf("adds a new section [traffic%s%s]%s%s", *added->name ? " " : "",
-                           added->name, hint, g_str_has_suffix(hint, "?") ? "" : ".");
+    return *added->name && names->len > 0 ? sim_nearest_hint(added->name, names) : "";
+}
+
+static void note_traffic(sim_config *config, const sim_section *traffic, const char *id)
+{
+    g_autofree char *place = sim_lines_place(traffic->file, traffic->line);
+    g_autofree char *section = g_strdup_printf("%s: [traffic%s%s]", place,
+                                               *traffic->name ? " " : "", traffic->name);
+    sim_notes_add_detailed(sim_scenario_notes(config), id, section, NAN,
+                           traffic_name_hint(config, traffic));
 }
 
 static const char *first_given_key(const sim_section *section)
@@ -81,16 +89,15 @@ static const char *first_given_key(const sim_section *section)
     return "KEY";
 }
 
-/* A probe should add little load, but has the same default as any other traffic. */
-static void warn_of_heavy_probe(sim_config *config, const sim_section *traffic)
+static void refuse_added_traffic(const sim_config *config, const sim_section *added,
+                                 GPtrArray *errors)
 {
-    const model_traffic_settings *settings = traffic->base;
-    if (!settings->probe || given_rate_key(traffic) || !sim_config_instance(config, "traffic", 1))
-        return;
-    g_autofree char *note = g_strdup_printf(
-        SIM_WARNING "%s:%d the probe has no rate, so its default load comes on top of the other "
-        "traffic. Give it a low `node-rate`, such as 8 kbit/s", traffic->file, traffic->line);
-    sim_scenario_note(config, note);
+    const char *hint = traffic_name_hint(config, added);
+    sim_lines_error(errors, SIM_ERROR_BAD, added->file, 0,
+                    "adds a new section [traffic%s%s]%s%s To change the existing sections, write "
+                    "`traffic *.%s`; to add traffic, give the new section a `load`, `rate` or "
+                    "`node-rate`", *added->name ? " " : "", added->name, hint,
+                    g_str_has_suffix(hint, "?") ? "" : ".", first_given_key(added));
 }
 
 bool sim_added_traffic_check(sim_config *config, GPtrArray *errors)
@@ -98,29 +105,15 @@ bool sim_added_traffic_check(sim_config *config, GPtrArray *errors)
     const guint errors_before = errors->len;
     const sim_section *traffic;
     for (size_t i = 0; (traffic = sim_config_instance(config, "traffic", i)); i++) {
-        const char *rate_key = given_rate_key(traffic);
+        const bool has_rate = given_rate_key(traffic) != NULL;
         const bool by_override = is_added_by_override(config, traffic);
-        if (!by_override && (rate_key || !is_added_by_file(config, traffic))) {
-            warn_of_heavy_probe(config, traffic);
-            continue;
-        }
-        g_autofree char *adds = addition_text(config, traffic);
-        g_autofree char *note = NULL;
-        if (rate_key)
-            note = g_strdup_printf(SIM_WARNING "%s %s Its `%s` comes on top of the scenario's "
-                                   "other traffic", traffic->file, adds, rate_key);
-        else if (by_override)
-            sim_lines_error(errors, SIM_ERROR_BAD, traffic->file, 0,
-                            "%s To change the existing sections, write `traffic *.%s`; to add "
-                            "traffic, give the new section a `load`, `rate` or `node-rate`", adds,
-                            first_given_key(traffic));
-        else
-            note = g_strdup_printf(SIM_WARNING "%s:%d %s It has no rate, so its default load comes "
-                                   "on top of the included traffic. To change the included "
-                                   "sections, write [traffic *]",
-                                   traffic->file, traffic->line, adds);
-        if (note)
-            sim_scenario_note(config, note);
+        const bool is_probe = ((const model_traffic_settings *)traffic->base)->probe;
+        if (by_override && !has_rate)
+            refuse_added_traffic(config, traffic, errors);
+        else if (by_override || (!has_rate && is_added_by_file(config, traffic)))
+            note_traffic(config, traffic, "added-traffic");
+        else if (is_probe && !has_rate && sim_config_instance(config, "traffic", 1))
+            note_traffic(config, traffic, "probe-without-rate");
     }
     return errors->len == errors_before;
 }

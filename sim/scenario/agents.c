@@ -2,6 +2,7 @@
 
 #include "sim/scenario/agents.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "sim/engine/list.h"
@@ -271,13 +272,13 @@ static void equip_added(const agent_table *t, const sim_roster *r, const sim_res
         agent->line = first->line;
         sim_merger_give(t->m, agent, first);
     }
-    if (any && found == PRECEDENT_COMMON)
-        sim_merger_note(t->m, "agents added to [%s] get %s = %s, like the others there",
-                        r->section->header, key, first->value);
-    else if (any)
-        sim_merger_note(t->m, "agents added to [%s] get %s = %s from [" SIM_AGENTS_GROUP "], "
-                        "unlike all others there: set that key to choose their value",
-                        r->section->header, key, general);
+    if (!any)
+        return;
+    const bool is_copied = found == PRECEDENT_COMMON;
+    g_autofree char *setting = g_strdup_printf("%s = %s", key, is_copied ? first->value : general);
+    sim_notes_add_detailed(t->m->layers->notes,
+                           is_copied ? "added-agents-copy" : "added-agents-differ", setting, NAN,
+                           r->section->header);
 }
 
 /* ---- all steps ---------------------------------------------------------------------------- */
@@ -289,9 +290,7 @@ static void note_removed_sections(const agent_table *t)
     for (guint i = 0; i < removed->len; i++) {
         const sim_given_group *g = removed->pdata[i];
         if (strcmp(g->word, SIM_AGENT_GROUP) == 0 && g_hash_table_contains(t->by_name, g->name))
-            sim_merger_note(t->m, "[%s] is removed, but the agent stays, with the values of ["
-                            SIM_AGENTS_GROUP "]: `count`, `names` or `agents` decide which agents "
-                            "exist", g->header);
+            sim_notes_add(t->m->layers->notes, "agent-not-removed", g->header, NAN);
     }
 }
 

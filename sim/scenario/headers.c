@@ -2,6 +2,7 @@
 
 #include "sim/scenario/headers.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "sim/engine/list.h"
@@ -39,6 +40,13 @@ static GPtrArray *listed_names(const sim_merger *m, const sim_statement *s)
     return g_steal_pointer(&names);
 }
 
+static void note_header(sim_merger *m, const sim_statement *s, const char *id, double value)
+{
+    g_autofree char *place = sim_lines_place(s->file, s->line);
+    g_autofree char *header = g_strdup_printf("%s: [%s %s]", place, s->word, s->name);
+    sim_notes_add(m->layers->notes, id, header, value);
+}
+
 /* Keys refer to sites and to classes of nodes by name, so a list in their header defines several.
  * The name of any other section is a mere label, as in [distance dc1-dc2]. It is a list only if it
  * names sections that have headers of their own. */
@@ -53,13 +61,11 @@ static bool is_label(sim_merger *m, const sim_statement *s, const GPtrArray *nam
         any |= found;
         missing = found || missing ? missing : names->pdata[i];
     }
-    g_autofree char *place = sim_lines_place(s->file, s->line);
     if (any && missing)
         sim_lines_error(m->errors, SIM_ERROR_BAD, s->file, s->line, "[%s %s]: there is no [%s %s]",
                         s->word, s->name, s->word, missing);
     else if (missing && strcmp(s->word, SIM_DISTANCE_GROUP) != 0)
-        sim_merger_note(m, "%s: [%s %s] is a single section with that name, since there is no "
-                        "[%s %s]", place, s->word, s->name, s->word, missing);
+        note_header(m, s, "single-section", NAN);
     return !any;
 }
 
@@ -102,14 +108,10 @@ static void note_single_name(sim_merger *m, const sim_statement *s)
 {
     if (!named_group_of(m, s))
         return;
-    g_autofree char *place = sim_lines_place(s->file, s->line);
-    if (resembles_others(m, s))
-        sim_merger_note(m, "%s: [%s %s] is a section of its own; to select others, write their "
-                        "exact names with commas", place, s->word, s->name);
-    else if (strcmp(s->word, "nodes") == 0 && strchr(s->name, '-') &&
-             g_regex_match_simple("\\pL\\d+-\\d+$", s->name, 0, 0))
-        sim_merger_note(m, "%s: [nodes %s] is a single class; write a range as `c1-c3`", place,
-                        s->name);
+    const bool resembles_range = strcmp(s->word, "nodes") == 0 && strchr(s->name, '-') &&
+                                 g_regex_match_simple("\\pL\\d+-\\d+$", s->name, 0, 0);
+    if (resembles_others(m, s) || resembles_range)
+        note_header(m, s, "single-section", NAN);
 }
 
 /* A name such as `ipv4-ipv6` may be a range by accident, which multiplies the nodes. */
@@ -118,10 +120,8 @@ static void note_range_of_classes(sim_merger *m, const sim_statement *s, const G
     bool is_new = strcmp(s->word, "nodes") == 0 && names->len > 1 && !strpbrk(s->name, ",*");
     for (guint i = 0; is_new && i < names->len; i++)
         is_new = !is_stated(m, s->word, names->pdata[i]);
-    g_autofree char *place = sim_lines_place(s->file, s->line);
     if (is_new)
-        sim_merger_note(m, "%s: [nodes %s] defines %u classes, each with these keys", place,
-                        s->name, names->len);
+        note_header(m, s, "class-range", names->len);
 }
 
 static void select_listed(sim_merger *m, const sim_statement *s, const GPtrArray *names)
@@ -150,8 +150,7 @@ static void select_matching(sim_merger *m, const sim_statement *s, const char *p
             continue;
         any = true;
         if (skipped && g_hash_table_contains(skipped, g->name))
-            sim_merger_note(m, "`%s %s.agents` leaves out [%s], which has no agents", s->word,
-                            pattern, g->header);
+            sim_notes_add(m->layers->notes, "skipped-site", g->header, NAN);
         else
             sim_merger_select(m, selection, g->name);
     }

@@ -52,14 +52,6 @@ void sim_merger_clear(sim_merger *m)
     g_hash_table_destroy(m->told);
 }
 
-void sim_merger_note(sim_merger *m, const char *format, ...)
-{
-    va_list args;
-    va_start(args, format);
-    g_ptr_array_add(m->layers->notes, g_strdup_vprintf(format, args));
-    va_end(args);
-}
-
 void sim_merger_no_match(sim_merger *m, const sim_statement *statement, const char *pattern)
 {
     if (sim_pattern_specificity(pattern) == SIM_FOR_ALL && statement->line > 0)

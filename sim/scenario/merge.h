@@ -69,7 +69,6 @@ void sim_merger_remove(sim_merger *m, sim_given_group *section);
 /* Do two texts mean the same value of "word.key", as `1000 ms` and `1 s` do? */
 bool sim_merger_agree(const sim_merger *m, const char *word, const char *key, const char *a,
                       const char *b);
-void sim_merger_note(sim_merger *m, const char *format, ...) G_GNUC_PRINTF(2, 3);
 /* Report that a pattern of the statement selects nothing. */
 void sim_merger_no_match(sim_merger *m, const sim_statement *statement, const char *pattern);
 

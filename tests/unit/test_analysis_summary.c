@@ -56,7 +56,7 @@ static void put_run(const char *policy, int64_t replication, double jain, sim_ru
     sim_put(sink, measured_loss, &(sim_row_measured_loss){"detached", 36});
     sim_put(sink, measured_loss, &(sim_row_measured_loss){"no-link", 26});
     sim_put(sink, signalling, &(sim_row_signalling){2, "binding-update", 77, 9});
-    sim_record_note(r, "the trace was \"shifted\"");
+    sim_put(sink, note, &(sim_row_note){"the trace was \"shifted\""});
     sim_run_end end = {.status = status, .wall_seconds = 1, .simulated_ns = 60000000000,
                        .events = 2000000, .fingerprint = "f"};
     cr_assert(sim_record_finish(r, &end, NULL));

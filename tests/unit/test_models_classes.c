@@ -14,7 +14,7 @@ static void refuses(const char *text, const char *part)
     GError *error = NULL;
     sim_config *config = config_from(text, &refused);
     cr_assert_not_null(config, "%s", refused);
-    cr_assert_not(model_check(config, NULL, NULL, &error), "accepted: %s", text);
+    cr_assert_not(model_check(config, NULL, &error), "accepted: %s", text);
     cr_assert(strstr(error->message, part), "expected `%s` in `%s`", part, error->message);
     g_error_free(error);
     sim_scenario_free(config);

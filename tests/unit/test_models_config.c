@@ -12,7 +12,7 @@ static void refuses(const char *text, const char *part)
     GError *error = NULL;
     sim_config *config = config_from(text, &refused);
     if (config) {
-        cr_assert_not(model_check(config, NULL, NULL, &error), "accepted: %s", text);
+        cr_assert_not(model_check(config, NULL, &error), "accepted: %s", text);
         cr_assert_eq(error->domain, SIM_CONFIG_ERROR);
         cr_assert_eq(error->code, SIM_ERROR_BAD);
         refused = g_strdup(error->message);
@@ -30,7 +30,7 @@ static void accepts(const char *text)
     GError *error = NULL;
     sim_config *config = config_from(text, &refused);
     cr_assert_not_null(config, "%s", refused);
-    cr_assert(model_check(config, NULL, NULL, &error), "%s", error ? error->message : "");
+    cr_assert(model_check(config, NULL, &error), "%s", error ? error->message : "");
     sim_scenario_free(config);
 }
 

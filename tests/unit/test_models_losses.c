@@ -95,7 +95,7 @@ static void expect_refused(const char *text, const char *part)
     GError *error = NULL;
     g_autofree char *all = g_strconcat(WORLD, text, NULL);
     g_autoptr(sim_config) config = config_from(all, &refused);
-    if (config && !model_check(config, NULL, NULL, &error))
+    if (config && !model_check(config, NULL, &error))
         refused = g_strdup(error->message);
     cr_assert_not_null(refused, "taken: %s", text);
     cr_assert_not_null(strstr(refused, part), "%s", refused);

@@ -188,7 +188,7 @@ static bool start_is_biased(const char *nodes, const char *rule)
         "name = assign\nrule = %s\n", nodes, rule);
     g_autoptr(sim_config) config = config_from(text, NULL);
     model_settings *s = model_settings_new(config, NULL);
-    const bool is_biased = model_start_note(s) != NULL;
+    const bool is_biased = model_start_is_rushed(s);
     model_settings_free(s);
     return is_biased;
 }

@@ -88,7 +88,7 @@ static void refused(const char *text, const char *why)
     GError *error = NULL;
     g_autoptr(sim_config) config = config_from(text, &unread);
     cr_assert_not_null(config, "%s", unread);
-    cr_assert_not(model_check(config, NULL, NULL, &error), "%s", text);
+    cr_assert_not(model_check(config, NULL, &error), "%s", text);
     cr_assert(strstr(error->message, why), "%s", error->message);
     g_clear_error(&error);
 }

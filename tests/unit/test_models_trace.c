@@ -206,7 +206,7 @@ Test(models_trace, fcd_that_starts_at_seven)
                                       (trace_options){ .end_s = 60 }));
 
     cr_expect(run->n == 5);
-    trace_expect_note(run, "the run begins at 25215 s of the trace: time shifted by -25215 s");
+    trace_expect_note(run, "trace-shifted (25215)");
     trace_expect_at(run, "m0", 0, 0, 200000);
     trace_expect_at(run, "m0", 5 * S, 45000, 200000);
     trace_free(run);
@@ -241,7 +241,7 @@ Test(models_trace, start_times_need_a_unit)
     trace_run *run = trace_open_data("fcd-starts-at-25200.fcd.xml",
                                (trace_options){ .start = "421 min" });
 
-    trace_expect_note(run, "the run begins at 25260 s");
+    trace_expect_note(run, "trace-shifted (25260)");
     trace_free(run);
 }
 
@@ -257,8 +257,8 @@ Test(models_trace, fcd_persons_never_merge_with_vehicles)
     trace_run *run = trace_driven(trace_open_data("fcd-persons.fcd.xml", plain));
 
     cr_expect(run->n == 1);
-    trace_expect_note(run, "26 positions of persons ignored: persons = off");
-    trace_expect_note(run, "13 positions of containers ignored: persons = off");
+    trace_expect_note(run, "trace-ignored (person) 26");
+    trace_expect_note(run, "trace-ignored (container) 13");
     trace_expect_at(run, "1", 60 * S, 640000, 100000);
     trace_free(run);
 
@@ -343,7 +343,7 @@ Test(models_trace, fcd_gaps_are_absences)
     trace_expect_at(run, "a", 7500000000, 75000, 0);
     trace_expect_at(run, "b", 8500000000, 8500, 0);
     trace_expect_absent(run, "c", 9 * S);
-    trace_expect_note(run, "1 nodes are never in two consecutive time steps");
+    trace_expect_note(run, "trace-absent-nodes 1");
     trace_free(run);
 }
 
@@ -373,8 +373,7 @@ Test(models_trace, fcd_from_a_time_in_a_gap_or_behind_it)
     /* A vehicle that has left before the run begins is no node of the run. */
     run = trace_driven(trace_open_good(gaps, (trace_options){ .start = "8500 ms" }));
     cr_expect(trace_node(run, "a") == UINT32_MAX);
-    trace_expect_note(run, "2 of the trace's 3 nodes are there during the run");
-    trace_expect_note(run, "To include more, choose an earlier mobility.trace-start");
+    trace_expect_note(run, "trace-unused-nodes 1");
     trace_free(run);
 }
 
@@ -412,7 +411,7 @@ Test(models_trace, fcd_what_else_it_holds_is_ignored)
         "</timestep>\n<timestep time=\"2\"><vehicle id=\"a\" x=\"2\" y=\"1\"/></timestep>\n"
         "</fcd-export>\n", plain));
 
-    trace_expect_note(run, "1 unknown elements ignored, the first in line 5");
+    trace_expect_note(run, "trace-unknown-entries (5) 1");
     trace_expect_at(run, "a", S, 1500, 1000);
     trace_free(run);
 }
@@ -423,12 +422,12 @@ Test(models_trace, nodes_asked_for_are_the_first_ones)
 
     cr_expect(run->n == 1);
     cr_expect_str_eq(run->cls->name(run->m, 0), "b");
-    trace_expect_note(run, "1 nodes asked for: the first ones of 3");
+    trace_expect_note(run, "trace-unused-nodes 2");
     trace_free(trace_driven(run));
 
     run = trace_open_good(gaps, (trace_options){ .n_nodes = 9 });
     cr_expect(run->n == 3);
-    trace_expect_note(run, "9 nodes asked for, the trace has 3");
+    trace_expect_note(run, "trace-too-few-nodes 3");
     trace_free(run);
 }
 
@@ -462,10 +461,10 @@ Test(models_trace, ns2_lines_in_any_sequence)
         trace_expect_at(run, name, 15 * S, x0, 100000);
         trace_expect_at(run, name, 30 * S, x0 + 106066, 206066);
     }
-    trace_expect_note(run, "2 $god_ lines ignored, the first in line 4");
-    trace_expect_note(run, "1 Tcl settings ignored, the first in line 3");
+    trace_expect_note(run, "trace-ignored ($god_) 2");
+    trace_expect_note(run, "trace-ignored (set) 1");
     trace_expect_at(run, "mn1", 45 * S + 1, 10000, 337669);
-    cr_expect(strstr(run->notes->str, "other") == NULL);
+    trace_expect_no_note(run, "trace-unknown-entries *");
     trace_free(run);
 }
 
@@ -506,7 +505,7 @@ Test(models_trace, ns2_life_as_the_exporter_of_sumo_means_it)
     trace_expect_span(run, "mn0", 100 * S, 110 * S);
     trace_expect_absent(run, "mn0", 99 * S);
     trace_expect_absent(run, "mn1", 107 * S);
-    trace_expect_note(run, "2 nodes leave during the run");
+    trace_expect_note(run, "trace-leaving-nodes 2");
     trace_free(run);
 }
 
@@ -557,8 +556,8 @@ Test(models_trace, bonnmotion_gaps_and_bad_lines)
 
     cr_expect(run->n == 4);
     cr_expect(trace_node(run, "mn3") == UINT32_MAX);
-    trace_expect_note(run, "1 empty lines: nodes that never appear");
-    trace_expect_note(run, "1 nodes never move");
+    trace_expect_note(run, "trace-absent-nodes 1");
+    trace_expect_note(run, "trace-static-nodes 1");
     trace_expect_span(run, "mn0", 0, SIM_NEVER);
     trace_expect_span(run, "mn1", 0, SIM_NEVER);
     trace_expect_at(run, "mn1", 15 * S, 150000, 300000);
@@ -572,7 +571,7 @@ Test(models_trace, bonnmotion_in_three_dimensions)
     trace_run *run = trace_driven(trace_open_data("bm-three-dimensions.movements", plain));
 
     cr_expect(run->n == 4);
-    trace_expect_note(run, "three-dimensional");
+    trace_expect_note(run, "trace-ignored (z)");
     trace_expect_at(run, "mn2", 30 * S, 200000, 250000);
     trace_free(run);
     trace_expect_error_text("#3D\n0 1 1 1 2 3 3\n", plain, ":2: expected a multiple of 4 values");

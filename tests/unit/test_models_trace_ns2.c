@@ -57,7 +57,8 @@ Test(models_trace_ns2, positions_set_later_are_jumps)
     trace_expect_at(run, "mn0", 99 * S, 600000, 700000);
     trace_expect_at(run, "mn1", 29 * S, 900000, 900000);
     trace_expect_at(run, "mn1", 99 * S, 900000, 100000);
-    trace_expect_note(run, "800 m x 800 m, positions in metres; 0 nodes leave");
+    trace_expect_note(run, "trace (*, 800 m x 800 m) *");
+    trace_expect_no_note(run, "trace-leaving-nodes *");
     trace_free(run);
 }
 
@@ -91,7 +92,8 @@ Test(models_trace_ns2, nodes_that_are_told_to_stay_do_so)
     trace_expect_span(run, "mn0", 0, 30 * S);
     trace_expect_span(run, "mn1", 10 * S, 61 * S);
     trace_expect_span(run, "mn2", 0, SIM_NEVER);
-    trace_expect_note(run, "2 nodes leave during the run; 1 nodes never move");
+    trace_expect_note(run, "trace-leaving-nodes 2");
+    trace_expect_note(run, "trace-static-nodes 1");
     trace_free(run);
 
     run = trace_driven(trace_open_good(

@@ -375,12 +375,14 @@ Test(scenario_read, keys_of_a_replaced_choice_are_left_out_and_typed_ones_noted)
         g_autoptr(sim_config) config = NULL;
         policy_under("[policy]\nname = hybrid:tuned\ndwell = 5 s\nlight = 10 %\n", o, 1 + typed,
                      &config);
-        size_t n;
-        const char *const *notes = sim_scenario_notes(config, &n);
-        cr_assert_eq(n, typed);
-        if (typed)
-            cr_assert_str_eq(notes[0], "[policy] dwell (--set) is not used: static-dhaad has "
-                                       "no such key");
+        const GArray *notes = sim_scenario_notes(config);
+        cr_assert_eq(notes->len, typed);
+        if (!typed)
+            continue;
+        const sim_note *note = &g_array_index(notes, sim_note, 0);
+        cr_assert_str_eq(note->id, "foreign-key");
+        cr_assert_str_eq(note->subject, "--set: [policy] dwell");
+        cr_assert_str_eq(note->detail, "static-dhaad");
     }
     put("bad.ini", "[policy]\nname = hybrid:tuned\ndwel = 5 s\n");
     g_autofree char *all = errors_of("bad.ini", o, 1);

@@ -105,9 +105,7 @@ Test(scenario_regress, changes_nothing_of_the_scenario)
     cr_assert_str_eq(a, b);
     g_autofree char *printed = sim_scenario_print(with, false);
     cr_assert(strstr(printed, "duration = 60 s") != NULL);
-    size_t n;
-    sim_scenario_notes(with, &n);
-    cr_assert_eq(n, 0);
+    cr_assert_eq(sim_scenario_notes(with)->len, 0);
     put("x.ini", "[regress of mine]\n");
     cr_assert_null(sim_scenario_read(&request, errors));
     cr_assert_str_eq(((GError *)g_ptr_array_index(errors, 0))->message,

@@ -73,9 +73,8 @@ Test(scenario_value, values_as_people_type_them)
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++)
         cr_expect_eq(good(all[i].kind, all[i].text), all[i].value, "%s", all[i].text);
     const sim_key time = {.name = "k", .kind = SIM_KEY_TIME, .def = ""};
-    g_autofree char *note = sim_value_rounding(&time, "12.5 ns");
-    cr_assert(note && strstr(note, "13 ns") && strstr(note, "+4 %"));
-    cr_assert_null(sim_value_rounding(&time, "12.5 us"));
+    cr_assert_float_eq(sim_value_rounding(&time, "12.5 ns"), 0.04, 1e-12);
+    cr_assert_eq(sim_value_rounding(&time, "12.5 us"), 0);
 }
 
 Test(scenario_value, an_ambiguity_is_named)

@@ -26,7 +26,7 @@ typedef struct trace_run {
     model_mobility *m;
     uint32_t n;
     GArray **legs;              /* after trace_drive: model_leg, of each node */
-    GString *notes;
+    GString *notes;             /* a line "ID (SUBJECT) VALUE" for each, without the absent parts */
 } trace_run;
 
 /* NULL and *error. */
@@ -63,7 +63,9 @@ void trace_expect_at(const trace_run *run, const char *name, int64_t t_ns, int64
                      int64_t y_mm);
 void trace_expect_absent(const trace_run *run, const char *name, int64_t t_ns);
 void trace_expect_span(const trace_run *run, const char *name, int64_t from_ns, int64_t to_ns);
-void trace_expect_note(const trace_run *run, const char *text);
+/* A line of `notes` matches this pattern, in which * stands for anything; or none does. */
+void trace_expect_note(const trace_run *run, const char *pattern);
+void trace_expect_no_note(const trace_run *run, const char *pattern);
 
 /* Opening fails with a message that holds `expected`. */
 void trace_expect_error(const char *path, trace_options options, int code,

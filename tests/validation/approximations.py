@@ -7,7 +7,7 @@ it or warns of it beforehand, both sides are run with paired replications, in st
   agrees   each metric's mean difference plus its standard error is within the tolerance, or
   differs  a mean difference exceeds the tolerance, and is significant at 0.1 %.
 
-A cell that differs is `warned` if a run said that its results are unreliable, and otherwise SILENT.
+A cell that differs is `warned` if a run noted a weakness of the approximation, or else SILENT.
 One that is undecided after the last stage is `noisy`. The test fails for a SILENT cell, for a
 feature of operators that is not supported, and for a supported key that no case sets.
 SPDX-License-Identifier: GPL-3.0-or-later
@@ -15,10 +15,12 @@ SPDX-License-Identifier: GPL-3.0-or-later
 
 import argparse
 import configparser
+import contextlib
 import json
 import math
 import os
 import re
+import sqlite3
 import statistics
 import subprocess
 import sys
@@ -36,9 +38,8 @@ TOLERANCE = {"loss_ratio": (0.001, 0.1), "delay_mean": (0.0, 0.1), "jain_load": 
              "peak/mean": (0.0, 0.04), "mean_load": (0.0, 0.1)}
 # The replications after each stage, and Student's t for a two-sided test at 0.1 %.
 STAGES = {3: math.inf, 6: 8.61, 12: 4.59, 36: 3.60, 108: 3.39}
-UNRELIABLE = "the results are unreliable: "
-# How a warning names each approximation.
-SUBJECT = {"fluid": "fluid mode", "sample": "sample", "steady_start": "steady-start"}
+# How the identifiers of the notes on each approximation's weaknesses begin.
+NOTE_PREFIX = {"fluid": "fluid-", "sample": "sample-", "steady_start": "steady-start-"}
 # The keys of this row cannot affect an approximation, so they need no case.
 NEUTRAL = "settings that leave the model unchanged"
 QUICK = ("unequal agents", "site traffic", "session limit", "schedule", "site failure", "fair",
@@ -84,20 +85,21 @@ class Program:
             return "refused"
         if done.returncode:
             raise Broken(done.stderr)
-        subject = re.escape(UNRELIABLE) + "(a )?" + SUBJECT[cell.mode]
-        return "unsupported" if re.search(subject, done.stderr) else "supported"
+        note = rf"\[{NOTE_PREFIX[cell.mode]}(unsupported|ignored)\]"
+        return "unsupported" if re.search(note, done.stderr) else "supported"
 
     def run(self, side: Side, case: str, seed: int, n: int) -> tuple[list[Metrics], set[str]]:
-        """Return the metrics of n replications, and their notes."""
+        """Return the metrics of n replications, and the identifiers of their notes."""
         with tempfile.TemporaryDirectory(dir=self.folder) as out:
             done = self.on_case("run", side, case, "--json", "-j1", f"--seed={seed}", f"-r{n}",
                                 f"--out={out}/results.db")
-        if done.returncode:
-            raise Broken(done.stderr)
+            if done.returncode:
+                raise Broken(done.stderr)
+            with contextlib.closing(sqlite3.connect(f"{out}/results.db")) as db:
+                notes = {note for note, in db.execute("SELECT id FROM run_note")}
         runs = json.loads(done.stdout)["runs"]
         return ([m | {"peak/mean": m["peak_load"] / m["mean_load"]}
-                 for m in (run["metrics"] for run in runs)],
-                {note["text"] for run in runs for note in run["notes"]})
+                 for m in (run["metrics"] for run in runs)], notes)
 
 
 class Gap(NamedTuple):
@@ -148,8 +150,8 @@ def compare(program: Program, cell: Cell, seed: int, most: int) -> tuple[str, st
         exact += program.run(sides_of(*cell)[0], cell.case, 10 * seed + stage, more)[0]
         runs, notes = program.run(sides_of(*cell)[1], cell.case, 10 * seed + stage, more)
         approximate += runs
-        has_warned |= any(note.startswith(UNRELIABLE) and SUBJECT[cell.mode] in note
-                          for note in notes)
+        has_warned |= any(note.startswith(NOTE_PREFIX[cell.mode])
+                          for note in notes - {"fluid-mode"})
         found = gaps(exact, approximate)
         wrong = [g for g in found if abs(g.difference) > max(g.tolerance, t * g.error)]
         wide = [g for g in found if abs(g.difference) + g.error > g.tolerance]

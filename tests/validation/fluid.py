@@ -6,8 +6,8 @@ Usage: fluid.py PROGRAM DIRECTORY
 A result is outside if the whole 95 % confidence interval of its difference, over paired
 replications, exceeds the tolerance. Exits with 1 if more than one scenario in ten has such a
 result, or if the modes rank two policies significantly in opposite order; every second scenario is
-also run with another policy for this. Also counts the scenarios of which a fluid run says that its
-results are unreliable. Scenarios and results stay in DIRECTORY.
+also run with another policy for this. Also counts the scenarios in which a fluid run warns of a
+weakness. Scenarios and results stay in DIRECTORY.
 
 Environment: SEED draws other scenarios, DRAWS sets their number, and RATES multiplies their rates
 and buffers.
@@ -116,7 +116,7 @@ def results_of(file: pathlib.Path, step: str, policy: str) -> pathlib.Path:
 
 def has_warned(results: pathlib.Path) -> bool:
     with contextlib.closing(sqlite3.connect(results)) as db:
-        notes = db.execute("SELECT 1 FROM note WHERE text GLOB 'the results are unreliable: *'")
+        notes = db.execute("SELECT 1 FROM run_note WHERE id GLOB 'fluid-*' AND id <> 'fluid-mode'")
         return notes.fetchone() is not None
 
 

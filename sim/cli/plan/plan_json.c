@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "analysis/base/json.h"
+#include "analysis/notes/print.h"
 #include "sim/capacity/answer.h"
 #include "sim/capacity/assumptions.h"
 #include "sim/capacity/bottleneck.h"
@@ -12,6 +13,7 @@
 #include "sim/capacity/ranking.h"
 #include "sim/capacity/remarks.h"
 #include "sim/capacity/values.h"
+#include "sim/capacity/warnings.h"
 #include "sim/cli/plan/plan_output.h"
 
 static void put_json_network(const capacity_try *t, GString *out)
@@ -185,7 +187,8 @@ void sim_planner_json(const capacity_study *s, analysis_results *results, GStrin
 {
     const capacity_answer *first = s->years->pdata[0];
     g_autoptr(GPtrArray) summaries = g_ptr_array_new_with_free_func(g_free);
-    g_autoptr(GPtrArray) warnings = capacity_general_remarks(s->years);
+    g_autoptr(GPtrArray) notes = capacity_notes(s->years, results);
+    g_autoptr(GPtrArray) warnings = analysis_notes_messages(notes, true);
     g_autoptr(GPtrArray) assumptions = capacity_assumptions(s->years, results);
     g_autofree char *headroom = capacity_headroom_text(s->years);
     for (guint i = 0; i < first->policies->len; i++)

@@ -4,11 +4,13 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/notes/print.h"
 #include "sim/capacity/answer.h"
 #include "sim/capacity/assumptions.h"
 #include "sim/capacity/ranking.h"
 #include "sim/capacity/remarks.h"
 #include "sim/capacity/values.h"
+#include "sim/capacity/warnings.h"
 #include "sim/cli/cli.h"
 #include "sim/cli/plan/plan_output.h"
 #include "sim/cli/table.h"
@@ -31,7 +33,6 @@ static void put_answers(const GPtrArray *years, GString *out)
         sim_cli_add_words(out, 0, 0, summary);
         put_wrapped_lines(2, capacity_remarks(years, i), out);
     }
-    put_wrapped_lines(0, capacity_general_remarks(years), out);
 }
 
 /* ---- tables --------------------------------------------------------------------------------- */
@@ -231,6 +232,11 @@ void sim_planner_text(const capacity_study *s, analysis_results *results, bool d
     put_values_tried(s, results, out);
     if (strstr(out->str, "probably"))
         g_string_append(out, "`probably`: more replications could change this.\n");
+    g_autoptr(GPtrArray) notes = capacity_notes(s->years, results);
+    g_autoptr(GString) messages = g_string_new(NULL);
+    analysis_notes_print(notes, details, messages);
+    if (messages->len > 0)
+        g_string_append_printf(out, "\n%s", messages->str);
     if (details)
         put_plan_details(s, results, out);
     g_string_append_printf(out, "\nResults: %s\n", s->out);
