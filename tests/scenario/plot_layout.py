@@ -13,7 +13,7 @@ from typing import Iterator, NamedTuple
 
 # A box includes the font's line spacing, so boxes may share this many points without touching ink.
 SLACK_PT = 0.5
-QUOTED = r"'((?:[^'\n]|'')*)'"
+QUOTED = r"""('[^'\n]*'|"[^"\n]*")"""
 
 
 class Word(NamedTuple):
@@ -38,12 +38,18 @@ def overlap(a: Word, b: Word) -> bool:
             and min(a.bottom, b.bottom) - max(a.top, b.top) > SLACK_PT)
 
 
+def unquoted(literal: str) -> str:
+    if literal.startswith("'"):
+        return literal[1:-1]
+    return re.sub(r"\\([0-7]{3})", lambda escape: chr(int(escape[1], 8)), literal[1:-1])
+
+
 def scripted_words(script: str) -> set[str]:
     """The words of all labels, legend entries and named tics that the script asks for."""
     texts = re.findall(r"(?:set [xy]?label(?: \d+)?|title) " + QUOTED, script)
     for tics in re.findall(r"set ytics scale 0 \((.*)\)", script):
         texts += [text.replace("%%", "%") for text in re.findall(QUOTED, tics)]
-    return {word for text in texts for word in text.replace("''", "'").split()}
+    return {word for text in texts for word in unquoted(text).split()}
 
 
 def faults(pdf: pathlib.Path) -> Iterator[str]:
