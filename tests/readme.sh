@@ -192,7 +192,6 @@ try_commands() {
 
 pictures() { links "$top/$page" | awk '$2 ~ /^figures\// {print $2}'; }
 
-# Indentation and the metadata, which name the code version, are not kept: the files stay small and rarely change.
 check_pictures() {
     local picture drawn bad=0
     for picture in $(pictures); do
@@ -202,7 +201,7 @@ check_pictures() {
             bad=1
         elif [ -n "${UPDATE:-}" ]; then
             mkdir -p "$top/docs/${picture%/*}"
-            sed -E '/^<metadata>.*<\/metadata>$/d; s/^[[:space:]]+//; /^$/d' "$drawn" >"$top/docs/$picture"
+            sed -E -f "$tests/picture.sed" "$drawn" >"$top/docs/$picture"
         fi
     done
     return $bad
