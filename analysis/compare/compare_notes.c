@@ -139,7 +139,7 @@ GPtrArray *analysis_compare_notes(const analysis_comparison *c, bool details)
         return notes;
     g_autoptr(GPtrArray) shown = g_ptr_array_new();
     ANALYSIS_EACH(const analysis_compared, m, c->metrics)
-        if (m->judged || m->beside_tested || analysis_is_untested_price(m))
+        if (m->judged || m->is_price)
             g_ptr_array_add(shown, m->name);
     g_ptr_array_add(shown, NULL);
     analysis_notes_keep_for_metrics(notes, (const char *const *)shown->pdata);

@@ -20,8 +20,6 @@ void analysis_put_metric_name(analysis_text_page *p, const analysis_compared *m)
 /* "✓ 3.02 %": the mean with its marks. g_free. */
 char *analysis_cell_text(const analysis_text_page *p, const analysis_compared *m, guint policy);
 
-/* Does the first table of this page have a row for the metric? */
-bool analysis_is_in_main_table(const analysis_text_page *p, const analysis_compared *m);
 /* Has the metric a value to show under any of the policies from..to-1, or under the baseline? */
 bool analysis_has_shown_values(const analysis_text_page *p, const analysis_compared *m, guint from,
                                guint to);

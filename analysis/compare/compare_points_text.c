@@ -100,7 +100,7 @@ static const char *point_metric_heading(const analysis_text_page *p, const GPtrA
         const char *label = m->row->noun ? analysis_metric_label(m->row) : m->words;
         if (m->judged)
             return label;
-        if (analysis_is_in_main_table(&at, m) || analysis_is_untested_price(m))
+        if (m->is_price)
             heading = analysis_print("%s (not tested)", label);
     }
     return heading;
@@ -143,7 +143,7 @@ static void put_points_table(const analysis_text_page *p, const GPtrArray *point
     g_autoptr(GPtrArray) metrics = analysis_points_metrics(points);
     for (int is_price = 0; is_price <= 1; is_price++)
         ANALYSIS_EACH(const analysis_compared, m, metrics) {
-            const char *heading = analysis_is_untested_price(m) == is_price
+            const char *heading = m->is_price == is_price
                 ? point_metric_heading(p, points, m->name) : NULL;
             if (heading)
                 add_column_groups(p, points, m, heading, room, all);
