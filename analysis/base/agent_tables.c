@@ -504,11 +504,3 @@ GPtrArray *analysis_agent_tables(analysis_results *r, analysis_runs *const *colu
     view_clear(&v);
     return tables;
 }
-
-const char *analysis_drain_note(analysis_results *r, const char *ids)
-{
-    return analysis_any(r, "SELECT 1 FROM failure WHERE run_id IN (%s) AND kind = 'leave'", ids)
-        ? "A draining agent counts as in service until its nodes have left, but ranks for the time "
-          "with all in service omit the drain, and metrics such as Jain's index omit the agent"
-        : NULL;
-}

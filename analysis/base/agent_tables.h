@@ -26,9 +26,6 @@ typedef struct analysis_agent_table {
  * `run` passes false, because scripts expect one row for each rank. */
 GPtrArray *analysis_agent_tables(analysis_results *results, analysis_runs *const *columns, guint n,
                                  guint most_agents, bool splits_ranks);
-/* If an agent drains in these runs ("1, 2"), returns a static note on its time in service.
- * Otherwise returns NULL. */
-const char *analysis_drain_note(analysis_results *results, const char *ids);
 /* Returns the short form, which is a single table. It shows every rank if there are at most
  * most_agents agents, all interchangeable and always in service. Otherwise it shows the highest and
  * the lowest load of any agent. If only some agents have a capacity, it is the table of ranked

@@ -22,11 +22,3 @@ bool analysis_is_in_label(const char *key, const char *value, const char *label)
 /* Is this the profile of a run in which it has no effect? Without redundancy, failures or threats,
  * static DHAAD and the oracle use none of the mechanisms that a profile configures. */
 bool analysis_is_idle_profile(analysis_results *results, int64_t run_id, const char *key);
-
-/* What a note on a terminal adds to the text below. */
-#define ANALYSIS_DEFAULTS_ADVICE ". To report these results, state the changes with them"
-
-/* A label such as fair:safe suggests the policy's defaults. If these runs ("1, 2") changed some,
- * returns "Changed defaults: policy.margin = 40 % (fair:safe)", without a full stop; otherwise
- * NULL. A key that varies among the runs of a policy is omitted, since labels name it. */
-const char *analysis_changed_defaults_note(analysis_results *results, const char *ids);

@@ -9,16 +9,6 @@
 /* Returns an SQL condition: the row `f` of table `failure` met an idle agent. Do not free it. */
 const char *analysis_idle_failure_sql(analysis_results *results);
 
-/* Returns true if agents failed in these runs and all of those agents were idle. run_ids lists the
- * runs of one policy, such as "1, 2, 5". */
-bool analysis_all_failures_idle(analysis_results *results, const char *run_ids);
-
 /* Returns the number of failures that only look idle: the agent was at work, but served none of the
  * nodes on which outages are measured. */
 double analysis_unobserved_failures(analysis_results *results, const char *run_ids);
-
-/* Returns sentences on the failures that met an idle agent in those of the runs that have this
- * policy, or NULL. They suggest a busier agent to fail instead, if the runs show one. The last full
- * stop is left out. Do not free the text. */
-const char *analysis_idle_failure_note(analysis_results *results, const char *run_ids,
-                                       const char *policy);

@@ -17,12 +17,6 @@ char *analysis_invocation_time(const char *name);
 
 #define ANALYSIS_ALL_RUNS "SELECT run_id FROM run"
 
-/* A note for each program among these runs ("1, 4, 7", or ANALYSIS_ALL_RUNS): how many runs it has,
- * and from when. The texts are freed with the array. */
-GPtrArray *analysis_program_notes(analysis_results *results, const char *ids);
-/* Append these notes to a text, as sentences. */
-void analysis_program_notes_append(analysis_results *results, const char *ids, GString *text);
-
 /* The ids (int64_t) of those runs among `ids` that are of another series than the latest run of
  * their policy among `ids`. Free with g_hash_table_unref. */
 GHashTable *analysis_superseded_runs(analysis_results *results, const char *ids);

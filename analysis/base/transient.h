@@ -14,10 +14,3 @@ bool analysis_has_constant_conditions(analysis_results *results, int64_t run_id)
 bool analysis_has_transient(analysis_results *results, const char *ids);
 /* Appends the int64_t identifiers of the replications that it affects to `run_ids`. */
 void analysis_find_transients(analysis_results *results, const char *ids, GArray *run_ids);
-
-/* Returns a note that names the affected policies and sweep points among any runs, or NULL. It
- * begins in lower case. Do not free it. */
-const char *analysis_transient_note(analysis_results *results, const char *ids);
-/* Returns a static note if the nodes of these runs start at different times, because the default of
- * mobile-nodes.start depends on keys in which the runs differ. Otherwise returns NULL. */
-const char *analysis_moving_start_note(analysis_results *results, const char *ids);

@@ -18,12 +18,16 @@ static char *check_incomplete_runs(analysis_results *results, const char *ids)
                            " WHERE run_id IN (%s) AND status <> 'complete'", ids);
 }
 
-/* Agents that fail together, as those of a site do, test failover if any of them is busy. */
+/* A run tests failover if any failed agent is busy. An agent may be idle by chance, so the note
+ * needs most replications of a policy. */
 static char *check_idle_failures(analysis_results *results, const char *ids)
 {
     return g_strdup_printf(
-        "SELECT run_id, NULL, NULL FROM failure f WHERE run_id IN (%s) GROUP BY run_id"
-        " HAVING min(%s)", ids, analysis_idle_failure_sql(results));
+        "WITH failed AS (SELECT run_id, min(%s) AS idle FROM failure f WHERE run_id IN (%s)"
+        "  GROUP BY run_id)"
+        " SELECT run_id, NULL, NULL FROM (SELECT run_id, idle, avg(idle) OVER (PARTITION BY policy,"
+        "  " ANALYSIS_POINT ") AS share FROM failed JOIN run USING (run_id))"
+        " WHERE idle AND share > 0.5", analysis_idle_failure_sql(results), ids);
 }
 
 /* A burst at the end of the warm-up looks like a backlog, so replications are judged together. */

@@ -2,7 +2,6 @@
 
 #include "analysis/notes/print.h"
 
-#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -78,36 +77,12 @@ GPtrArray *analysis_notes_messages(const GPtrArray *notes, bool details)
     return messages;
 }
 
-/* Returns the columns after which a line for this file descriptor is broken. */
-static glong columns_for_notes(int file)
-{
-    struct winsize size = {0};
-    if (!isatty(file))
-        return G_MAXLONG;
-    return ioctl(file, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : ANALYSIS_WIDTH;
-}
-
-static void append_message(const char *message, glong columns, GString *out)
-{
-    g_auto(GStrv) words = g_strsplit_set(message, " \n", -1);
-    glong column = 0;
-    for (char **word = words; *word; word++) {
-        const glong length = g_utf8_strlen(*word, -1);
-        if (word != words && column + 1 + length > columns) {
-            g_string_append(out, "\n ");
-            column = 1;
-        }
-        g_string_append_printf(out, "%s%s", word == words ? "" : " ", *word);
-        column += length + (word != words);
-    }
-    g_string_append_c(out, '\n');
-}
-
 static void append_messages(const GPtrArray *notes, bool details, int file, GString *out)
 {
+    const int columns = analysis_terminal_columns(file);
     g_autoptr(GPtrArray) messages = analysis_notes_messages(notes, details);
     ANALYSIS_EACH(const char, message, messages)
-        append_message(message, columns_for_notes(file), out);
+        analysis_format_wrap_to(out, columns > 0 ? columns : G_MAXINT, message);
 }
 
 /* Does the reader of standard output also see standard error? */
