@@ -112,13 +112,25 @@ static bool breaks_service_rule(const analysis_comparison *c, const analysis_com
            (m->row->of_class && serves_less(&side, &other, strchr(m->name, '@')));
 }
 
-/* A benefit has no value in the worst runs, such as those whose load never settled. A cost has none
- * if it never arose. */
-static bool lacks_values(const analysis_compared *m, guint winner, guint loser)
+/* Why the means do not show which of the true values is the better one; or NULL. */
+static const char *bound_reason(const analysis_comparison *c, const analysis_compared *m,
+                                guint winner, guint loser)
 {
-    const analysis_cell *cell = &m->cells[winner];
-    return m->row->role != ANALYSIS_COST &&
-           cell->sample.n + cell->eventless < m->cells[loser].sample.n;
+    /* A benefit has no value in the worst runs, such as those whose load never settled. A cost has
+     * none if it never arose. */
+    const analysis_cell *best = &m->cells[winner];
+    if (m->row->role != ANALYSIS_COST &&
+        best->sample.n + best->eventless < m->cells[loser].sample.n)
+        return analysis_print("%s has a value in fewer runs", c->policies[winner]);
+    const guint lower = m->better > 0 ? loser : winner, higher = winner + loser - lower;
+    if (m->cells[lower].accuracy.lower_bound)
+        return analysis_print("only a lower bound is known for %s", c->policies[lower]);
+    /* A Kaplan-Meier estimate is no strict bound, and may be too high by the whole difference. */
+    const double gap = m->cells[higher].sample.mean - m->cells[lower].sample.mean;
+    const double overshoot_s = m->cells[higher].accuracy.overshoot_s;
+    return gap > 0 && gap < overshoot_s
+        ? analysis_print("the censored estimate for %s may be too high", c->policies[higher])
+        : NULL;
 }
 
 const char *analysis_invalidating_note(const analysis_compared *m, guint a, guint b)
@@ -133,9 +145,7 @@ analysis_rule analysis_rule_against(const analysis_comparison *c, const analysis
         return ANALYSIS_RULE_INVALID;
     if (breaks_service_rule(c, m, winner, loser))
         return ANALYSIS_RULE_SERVICE;
-    /* If higher is better, a lower bound understates the winner's lead, but not the loser's. */
-    const bool is_bound = m->cells[m->better > 0 ? loser : winner].accuracy.lower_bound;
-    return is_bound || lacks_values(m, winner, loser) ? ANALYSIS_RULE_BOUND : ANALYSIS_NO_RULE;
+    return bound_reason(c, m, winner, loser) ? ANALYSIS_RULE_BOUND : ANALYSIS_NO_RULE;
 }
 
 const char *analysis_rule_reason(const analysis_comparison *c, const analysis_compared *m,
@@ -148,10 +158,7 @@ const char *analysis_rule_reason(const analysis_comparison *c, const analysis_co
     case ANALYSIS_RULE_SERVICE:
         return analysis_print("%s leaves more demand unserved", c->policies[winner]);
     case ANALYSIS_RULE_BOUND:
-        return lacks_values(m, winner, loser)
-            ? analysis_print("%s has a value in fewer runs", c->policies[winner])
-            : analysis_print("only a lower bound is known for %s",
-                             c->policies[m->better > 0 ? loser : winner]);
+        return bound_reason(c, m, winner, loser);
     default:
         return NULL;
     }
