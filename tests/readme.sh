@@ -17,7 +17,7 @@
 # `make check-long`.
 #
 #   # exits N                     at the end of a command: it must exit with N, not 0
-#   # warns                       at the end of a command: it must call its results unreliable; no other command may
+#   # warns                       at the end of a command: it must warn of a weakness of an approximation; no other may
 #   Save it as `FILE`             in the text: the next block becomes FILE
 #   Add this to `FILE`            the next block is appended to it
 #
@@ -149,11 +149,14 @@ output_is_shown() {
     [ "$(awk -v from="$1" 'FNR > from && /^```(sh|output)$/ {print; exit}' "$top/$page")" = '```output' ]
 }
 
+# The identifiers of the notes on weaknesses of approximations, as they are printed.
+WEAKNESS="\\[($(sed -n 's/^\[\(.*\)\]$/\1/p' "$top/analysis/notes/approximations.ini" | paste -sd '|'))]"
+
 # warns_as_marked COMMAND: its output has the warning about an approximation if, and only if, the command is marked.
 warns_as_marked() {
     local marked=0 warned=0
     [[ $1 != *'# warns' ]] || marked=1
-    [[ $(tr -s '\n\0 ' ' ' <"$work/log") != *'he results are unreliable:'* ]] || warned=1
+    ! grep -aqE "$WEAKNESS" "$work/log" || warned=1
     [ $marked = $warned ]
 }
 
@@ -179,8 +182,8 @@ try_commands() {
             return 1
         fi
         if ! warns_as_marked "$command"; then
-            echo "$page:$line: a command must warn of unreliable results if, and only if, it ends in \`# warns\`: $command"
-            grep -A 3 unreliable "$work/log"
+            echo "$page:$line: a command must warn of its approximation if, and only if, it ends in \`# warns\`: $command"
+            grep -aE "$WEAKNESS" "$work/log"
             return 1
         fi
         cat "$work/log" >>"$work/printed"
