@@ -4,11 +4,21 @@
 
 #include <math.h>
 
-#include "analysis/base/probes.h"
+bool analysis_outages_are_of_probes(analysis_results *r, const char *ids)
+{
+    return analysis_any(r,
+        "WITH probe AS (SELECT run_id, substr(key, 1, length(key) - length('probe')) AS section"
+        "  FROM run_param p WHERE run_id IN (SELECT run_id FROM failure WHERE run_id IN (%s))"
+        "  AND key GLOB 'traffic*.probe' AND value = 'on' AND NOT EXISTS (SELECT 1 FROM metric"
+        "   WHERE run_id = p.run_id AND node_id IS NULL AND name = 'downtime_per_node'))"
+        " SELECT 1 FROM probe GROUP BY run_id HAVING min(EXISTS (SELECT 1 FROM run_param p"
+        "  WHERE p.run_id = probe.run_id AND (key = section || 'nodes' AND value <> '100 %%'"
+        "  OR key IN (section || 'class', section || 'site') AND value <> '')))", ids);
+}
 
 double analysis_outage_loss_share(analysis_results *r, const analysis_runs *runs)
 {
-    if (analysis_probe_note(r, runs->ids))
+    if (analysis_outages_are_of_probes(r, runs->ids))
         return NAN;
     const analysis_sample part = analysis_metric(r, runs, "failure_lost_packets");
     const analysis_sample all = analysis_metric(r, runs, "lost_packets");

@@ -6,8 +6,6 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
-#include "analysis/base/outage_mix.h"
-#include "analysis/base/probes.h"
 #include "analysis/base/run_loss.h"
 
 typedef struct omission {
@@ -195,146 +193,17 @@ static bool is_censored(analysis_results *results, const char *run_ids,
     return row->name && g_strv_contains(extremes, row->name) && has_growing_queue(results, run_ids);
 }
 
-double analysis_unresolved_below_s(analysis_results *results, const char *run_ids,
-                                   const analysis_metric_row *row, double value)
-{
-    if (!row->name || !analysis_is_outage_duration(row->name) ||
-        strcmp(row->name, "failure_outage_gap") == 0)
-        return 0;
-    const double shortest_s = analysis_shortest_resolved_outage_s(results, run_ids);
-    return value < shortest_s ? shortest_s : 0;
-}
-
-static double overshoot_of(analysis_results *results, const char *run_ids,
-                           const analysis_metric_row *row)
-{
-    for (const omission *o = omissions; o < omissions + G_N_ELEMENTS(omissions); o++) {
-        const analysis_cases cases = {o->cases, run_ids, row->of_class, 0};
-        if (o->cases != ANALYSIS_NO_CASES && omission_applies(o, row))
-            return analysis_overshoot_s(results, &cases, needed_survival(row));
-    }
-    return NAN;
-}
-
-/* Records in `a` how sparse traffic affects `name`, a metric of the duration of these outages.
- * Gaps of up to a second between packets cause errors in both directions. The value is a lower
- * bound if gaps are longer, if nodes were idle during their outages, or if many outages consist of
- * one lost packet. */
-static void add_sparseness(analysis_results *results, const analysis_cases *outages,
-                           const char *name, analysis_accuracy *a)
-{
-    a->coarse_s = analysis_coarse_resolution_s(results, outages->run_ids, name);
-    a->downward_bias_s = analysis_outage_bias_s(results, outages);
-    a->too_sparse = a->coarse_s > 0
-        ? a->coarse_s > ANALYSIS_IDLE_GAP_S
-        : a->downward_bias_s > 0 || analysis_outages_are_untimed(results, outages);
-    a->lower_bound = a->lower_bound || a->too_sparse;
-}
-
-bool analysis_is_inexact(const analysis_accuracy *a)
-{
-    return a->lower_bound || a->coarse_s > 0;
-}
-
-bool analysis_is_unknown(const analysis_accuracy *a)
-{
-    return a->lower_bound && a->in_place_of_zero;
-}
-
-const char *analysis_bound_words(const analysis_accuracy *a)
-{
-    if (!analysis_is_inexact(a) || a->in_place_of_zero)
-        return "";
-    if (!a->lower_bound)
-        return "roughly ";
-    return a->overshoot_s == 0 && a->coarse_s == 0 ? "at least " : "probably at least ";
-}
-
-const char *analysis_duration_words(const analysis_accuracy *a, double seconds)
-{
-    if (a->unresolved_below_s > 0)
-        return analysis_print("less than %s", analysis_format_seconds(a->unresolved_below_s));
-    return analysis_print("%s%s", analysis_bound_words(a), analysis_format_seconds(seconds));
-}
-
-/* Returns true if some nodes of a failed agent lost no packet, and the reason may be that their
- * outages fell between two packets. */
-static bool may_miss_outages(analysis_results *results, const char *run_ids,
-                             const analysis_means *means)
-{
-    if (!(means->mean(means->of, "failure_nodes_unhurt") > 0))
-        return false;
-    if (analysis_nodes_were_idle(results, run_ids))
-        return true;
-    const double resolved_s = analysis_shortest_resolved_outage_s(results, run_ids);
-    if (means->mean(means->of, "failure_outage_mean") < resolved_s)
-        return true;
-    analysis_accuracy mean = {0};
-    add_sparseness(results, &(analysis_cases){ANALYSIS_OUTAGES, run_ids, NULL, 0},
-                   "failure_outage_mean", &mean);
-    return analysis_is_inexact(&mean);
-}
-
 analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *run_ids,
                                        const analysis_metric_row *row, const analysis_means *means)
 {
     const double mean = row->name ? means->mean(means->of, row->name) : NAN;
     if (isnan(mean))
         return (analysis_accuracy){0};
-    analysis_accuracy a = {.censored = is_censored(results, run_ids, row, means)};
-    a.misses_outages =
-        g_regex_match_simple("^failure_(outages|nodes_hit|nodes_unhurt)$", row->name, 0, 0) &&
-        may_miss_outages(results, run_ids, means);
-    /* Missed outages make the count of nodes without loss too high, and the others too low. */
-    a.lower_bound = a.censored || (a.misses_outages && !g_str_has_suffix(row->name, "_unhurt"));
-    if (g_regex_match_simple("^failure_outage_(mean|median|p99)", row->name, 0, 0)) {
-        add_sparseness(results, &(analysis_cases){ANALYSIS_OUTAGES, run_ids, row->of_class, 0},
-                       row->name, &a);
-        a.lower_bound = a.lower_bound || (mean == 0 && analysis_nodes_were_idle(results, run_ids));
-    }
+    const bool censored = is_censored(results, run_ids, row, means);
     /* The mean omits failed reassignments, so a mean of 0 s is only a lower bound if any failed. */
-    if (mean == 0 && strcmp(row->name, "outage_mean") == 0 &&
-        is_censored(results, run_ids, analysis_metric_row_find("outage_max"), means))
-        a.lower_bound = true;
-    if (a.censored && analysis_is_estimated(row->name))
-        a.overshoot_s = overshoot_of(results, run_ids, row);
-    if (!analysis_is_inexact(&a))
-        a.unresolved_below_s = analysis_unresolved_below_s(results, run_ids, row, mean);
-    /* "At least 0 s" says nothing, and "less than 3 s" suggests that there were outages. */
-    if (mean == 0 && a.lower_bound && row->unit == ANALYSIS_SECONDS)
-        a.in_place_of_zero = "unknown";
-    else if (mean == 0 && a.unresolved_below_s > 0)
-        a.in_place_of_zero = "none observed";
-    return a;
-}
-
-bool analysis_censoring_is_harmless(analysis_results *results, const char *run_ids,
-                                    const analysis_metric_row *row, const analysis_means *means)
-{
-    for (const omission *o = omissions; o < omissions + G_N_ELEMENTS(omissions); o++) {
-        const analysis_cases cases = {o->cases, run_ids, row->of_class, 0};
-        if (o->cases != ANALYSIS_NO_CASES && omission_applies(o, row))
-            return omitted_share(o, row, means) >= o->matters &&
-                   !censoring_bounds(results, &cases, row, o->matters);
-    }
-    return false;
-}
-
-analysis_accuracy analysis_outages_accuracy(analysis_results *results,
-                                            const analysis_cases *outages)
-{
-    const analysis_metric_row *row = analysis_metric_row_find("failure_outage_mean");
-    const analysis_censoring c = analysis_censoring_of(results, outages);
-    const double limit = tolerated_share(row);
-    analysis_accuracy a = {
-        .censored = c.censored > limit * c.all && censoring_bounds(results, outages, row, limit)};
-    a.lower_bound = a.censored;
-    add_sparseness(results, outages, row->name, &a);
-    a.overshoot_s = a.censored ? analysis_overshoot_s(results, outages, 0) : 0;
-    if (!analysis_is_inexact(&a))
-        a.unresolved_below_s = analysis_unresolved_below_s(
-            results, outages->run_ids, row, analysis_survival_of(results, outages).mean_s);
-    return a;
+    const bool omits_all = mean == 0 && strcmp(row->name, "outage_mean") == 0 &&
+        is_censored(results, run_ids, analysis_metric_row_find("outage_max"), means);
+    return (analysis_accuracy){.censored = censored, .lower_bound = censored || omits_all};
 }
 
 typedef struct stored_runs {

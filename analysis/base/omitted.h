@@ -20,21 +20,7 @@ typedef struct analysis_accuracy {
     /* Many cases were still in progress when the runs ended. Cases that ended because their nodes
      * left count only if the longest cases are among them. */
     bool censored;
-    /* The resolution of outage durations in seconds if packets are sparse, and otherwise 0. The
-     * start and the end of an outage are each detected late, at the node's next packet, so the
-     * measured duration can be too short or too long. */
-    double coarse_s;
-    double downward_bias_s;     /* see analysis_outage_bias_s */
-    /* The value counts outages or nodes, and some outages probably fell between two packets. */
-    bool misses_outages;
-    bool too_sparse;            /* the nodes send so rarely that their outages appear too short */
-    bool lower_bound;           /* the value is likely too low, for any of these reasons */
-    /* A censored Kaplan-Meier estimate is no strict bound, and can be too high by this much. It is
-     * 0 for other values, and NAN if the results do not have the single cases. */
-    double overshoot_s;
-    double unresolved_below_s;  /* fluid mode shows only that the outage is below this; or 0 */
-    /* Words to show instead of a duration of 0 that is a lower bound or unresolved; or NULL. */
-    const char *in_place_of_zero;
+    bool lower_bound;           /* the value is likely too low, for this or another reason */
 } analysis_accuracy;
 
 /* run_ids is a list such as "1, 2, 5", and `means` gives the means of metrics over those runs. */
@@ -43,32 +29,12 @@ analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *ru
 /* Like analysis_accuracy_of, with the means that the results file has. */
 analysis_accuracy analysis_runs_accuracy(analysis_results *results, const analysis_runs *runs,
                                          const analysis_metric_row *row);
-/* Returns the words that precede the value in a sentence, such as "at least ", or "". */
-const char *analysis_bound_words(const analysis_accuracy *accuracy);
-/* Returns a duration for a sentence: "3 s", "at least 3 s", or "less than 3 s" if unresolved. */
-const char *analysis_duration_words(const analysis_accuracy *accuracy, double seconds);
-/* Is the value a lower bound, or an outage duration whose resolution is poor (coarse_s)? */
-bool analysis_is_inexact(const analysis_accuracy *accuracy);
-/* Is the value a duration of which only the lower bound 0 is known? */
-bool analysis_is_unknown(const analysis_accuracy *accuracy);
 /* Returns only the member `censored` of analysis_runs_accuracy. */
 bool analysis_runs_are_censored(analysis_results *results, const analysis_runs *runs,
                                 const analysis_metric_row *row);
 /* Returns only the member `lower_bound` of analysis_runs_accuracy. */
 bool analysis_runs_understate(analysis_results *results, const analysis_runs *runs,
                               const analysis_metric_row *row);
-/* If `value` is the duration of outages, and too short for these runs in fluid mode to resolve,
- * returns the shortest duration that they do resolve. Otherwise returns 0. */
-double analysis_unresolved_below_s(analysis_results *results, const char *run_ids,
-                                   const analysis_metric_row *row, double value);
-/* The accuracy of the mean of some outages, such as those of one failure. */
-analysis_accuracy analysis_outages_accuracy(analysis_results *results,
-                                            const analysis_cases *outages);
-
-/* Is the metric a Kaplan-Meier estimate whose censored cases are due to departures, and leave it
- * unbiased? Their share is then no reason to withhold a verdict. */
-bool analysis_censoring_is_harmless(analysis_results *results, const char *run_ids,
-                                    const analysis_metric_row *row, const analysis_means *means);
 
 /* Does the side with the better value omit more cases than the other? Returns a predicate such as
  * "leaves more downloads unfinished (6.8 % against 1.9 %)", or NULL. Do not free it. */

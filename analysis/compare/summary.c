@@ -39,7 +39,8 @@ typedef struct row {
  * because a full link causes loss and delay that no row about the agents explains. */
 static const row brief_rows[] = {
     {"download_time_mean", false}, {"download_time_p99", false}, {"downloads_unfinished", false},
-    {"loss_ratio", true}, {"never_served_nodes", false}, {"failure_outage_mean", false},
+    {"loss_ratio", true}, {"never_served_nodes", false},
+    {"downtime_per_node", false}, {"failure_outage_mean", false},
     {"delay_mean", true}, {"delay_p99", true}, {"peak_queue_packets", true},
     {"overloaded_seconds", true}, {"backhaul_load", false}, {"home_link_load", false},
     {"access_load", false}, {"correspondent_load", false}, {"jain_load", true}, {"moves", true},
@@ -84,9 +85,10 @@ static const row site_rows[] = {
 
 /* For runs in which agents failed. */
 static const row failure_rows[] = {
+    {"downtime_per_node", false}, {"unavailability", false},
     {"failure_outages", true}, {"failure_outages_unfinished", true}, {"failure_outage_mean", true},
     {"failure_outage_median", true}, {"failure_outage_p99", true},
-    {"failure_outage_gap", true}, {"failure_unobserved_time", false}, {"failure_nodes_hit", true},
+    {"failure_outage_gap", false}, {"failure_nodes_hit", true},
     {"failure_nodes_unhurt", true}, {"failure_nodes_idle", false},
     {"survivors_peak_to_mean_load", true},
     {"return_share_time", true}, {"returns_without_share", false}, {"return_overshoot", true},
@@ -153,37 +155,15 @@ static const char *cell_text(const table *t, const analysis_metric_row *as,
     return analysis_print("%s", text);
 }
 
-/* A mean outage may rest on very few outages, for whose number the short form has no row. */
-static bool has_count(const table *t, const analysis_metric_row *m)
-{
-    return t->style->brief && g_strcmp0(m->name, "failure_outage_mean") == 0;
-}
-
-/* " [2]": the outages per run, in place of the spread of their mean duration; or "". */
-static const char *outage_count_text(const table *t, const analysis_runs *runs,
-                                     const analysis_metric_row *m)
-{
-    if (!has_count(t, m))
-        return "";
-    const analysis_sample outages = analysis_metric(t->results, runs, "failure_outages");
-    return outages.n > 0 ? analysis_print(" [%s]", analysis_format_count(outages.mean)) : "";
-}
-
-/* Marks a lower bound, and a mean of only some runs, whose number then replaces the spread. Output
- * for scripts always has a number, even where the short form has words for it. */
+/* Marks a lower bound, and a mean of only some runs, whose number then replaces the spread. */
 static const char *marked_cell_text(const table *t, const analysis_runs *runs,
                                     const analysis_metric_row *as, const analysis_sample *v)
 {
     const char *some = as->name ? analysis_runs_mark(v->n, runs->run_ids->len) : "";
     const analysis_accuracy accuracy = analysis_runs_accuracy(t->results, runs, as);
-    if (accuracy.in_place_of_zero && t->style->brief)
-        return accuracy.in_place_of_zero;
-    if (accuracy.unresolved_below_s > 0 && t->style->brief)
-        return analysis_unresolved_text(accuracy.unresolved_below_s);
-    const char *outages = outage_count_text(t, runs, as);
-    return analysis_print("%s%s%s%s", analysis_number_mark(&accuracy, t->style),
-                          v->n > 0 && (*some || *outages) ? analysis_value_text(as->unit, v->mean)
-                                                          : cell_text(t, as, v), some, outages);
+    return analysis_print("%s%s%s", analysis_accuracy_mark(&accuracy, t->style),
+                          *some ? analysis_value_text(as->unit, v->mean) : cell_text(t, as, v),
+                          some);
 }
 
 static const char *row_label_of(const table *t, const analysis_metric_row *m)
@@ -202,7 +182,7 @@ static const char *row_label_of(const table *t, const analysis_metric_row *m)
     for (size_t i = 0; i < G_N_ELEMENTS(released); i++)
         if (strcmp(m->name, released[i][0]) == 0)
             return released[i][1];
-    return analysis_print("%s%s", analysis_metric_label(m), has_count(t, m) ? " [count]" : "");
+    return analysis_metric_label(m);
 }
 
 /* ---- rows --------------------------------------------------------------------------------- */
@@ -227,10 +207,12 @@ static void put_heading(table *t, const char *text)
 static bool put_metric_row(table *t, const analysis_metric_row *m, bool always)
 {
     g_autofree analysis_sample *values = g_new(analysis_sample, t->n);
+    /* Only runs with a failure have a downtime, and then even a value of 0 is their main result. */
+    const bool shows_zero = strcmp(m->name, "downtime_per_node") == 0;
     bool any = false;
     for (guint i = 0; i < t->n; i++) {
         values[i] = analysis_metric(t->results, t->columns[i], m->name);
-        any = any || (values[i].n > 0 && values[i].mean != 0);
+        any = any || (values[i].n > 0 && (values[i].mean != 0 || shows_zero));
     }
     const char *label = m->of_class ? analysis_print("    %s", m->of_class)
                                     : analysis_print("  %s", row_label_of(t, m));
@@ -257,13 +239,18 @@ static void put_summary_rows(table *t, const row *rows, size_t n)
     }
 }
 
-/* Appends a section if its first metric has a value. */
-static void put_part(table *t, const char *heading, const row *rows, size_t n)
+static bool has_value_of(const table *t, const char *metric)
 {
     bool any = false;
     for (guint i = 0; i < t->n; i++)
-        any = any || analysis_metric(t->results, t->columns[i], rows[0].metric).n > 0;
-    if (!any)
+        any = any || analysis_metric(t->results, t->columns[i], metric).n > 0;
+    return any;
+}
+
+/* Appends a section if its first metric has a value. */
+static void put_part(table *t, const char *heading, const row *rows, size_t n)
+{
+    if (!has_value_of(t, rows[0].metric))
         return;
     put_heading(t, heading);
     put_summary_rows(t, rows, n);
@@ -492,7 +479,11 @@ static void put_summary_table(table *t)
         put_summary_rows(t, move_rows, G_N_ELEMENTS(move_rows));
         put_failed_moves(t);
     }
-    put_part(t, "Agent failures", failure_rows, G_N_ELEMENTS(failure_rows));
+    /* Files of earlier releases have no downtime, and a sample of the sessions has no outages. */
+    if (has_value_of(t, "downtime_per_node") || has_value_of(t, "failure_outages")) {
+        put_heading(t, "Agent failures");
+        put_summary_rows(t, failure_rows, G_N_ELEMENTS(failure_rows));
+    }
     put_part(t, "IPsec", ipsec_rows, G_N_ELEMENTS(ipsec_rows));
     if (t->style->details)
         put_main_causes(t);

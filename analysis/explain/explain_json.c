@@ -217,7 +217,7 @@ void analysis_agent_story_json(const analysis_agent_story *story, GString *out)
         analysis_json_number(out, "nodes_hit", (double)story->failure->hit);
         analysis_json_number(out, "other_nodes_hit", (double)story->failure->foreign);
         analysis_json_number(out, "outage_mean_s", story->failure->outage_s);
-        analysis_json_bool(out, "only_nodes_with_probes", story->failure->probe_note != NULL);
+        analysis_json_bool(out, "only_nodes_with_probes", story->failure->is_of_probes);
         analysis_json_number(out, "first_served_again_s", story->failure->first_s);
         analysis_json_number(out, "last_served_again_s", story->failure->last_s);
         put_refuges(story->failure, out);

@@ -231,7 +231,6 @@ class Page {
         const {groups, without} = panel.agentsDrawn, home = run.countAtHome(t);
         const {bound, atFailed, rejected, expired, unacknowledged, unknown} = run.countByState(groups, t);
         const out = run.countInOutage(t);
-        const inOutage = `${out} in a measured outage` + (run.only_probes ? ' (of those with probe traffic)' : '');
         const lost = run.lostSoFar[countUpTo(run.losses.t, t) - 1] ?? 0;
         const doubt = unknown ? ` (${unknown} of them to an unknown one)` : '';
         panel.now.textContent = [plural(bound, 'node') + ' bound to a working agent' + doubt,
@@ -239,7 +238,7 @@ class Page {
             ...(rejected ? [`${rejected} rejected but still in a binding cache`] : []),
             ...(unacknowledged ? [`${unacknowledged} not yet registered (no acknowledgement received)`] : []),
             ...(expired ? [`${expired} with an expired registration`] : []), `${without} without an agent`,
-            ...(home ? [`${home} at home`] : []), ...(out ? [inOutage] : []),
+            ...(home ? [`${home} at home`] : []), ...(out ? [`${out} in an outage`] : []),
             plural(countUpTo(run.moves, t), 'reassignment') + ' so far', plural(lost, 'packet') + ' lost' + (run.warm_up ? ' (both include the warm-up)' : '')].join(', ');
         if (panel.details.open)
             this.drawNumbers(panel, t);

@@ -13,7 +13,6 @@
 #include "analysis/explain/explain.h"
 #include "analysis/base/json.h"
 #include "analysis/base/losses.h"
-#include "analysis/base/probes.h"
 #include "analysis/figures/plot_draw.h"
 #include "analysis/figures/unserved.h"
 #include "analysis/base/samples.h"
@@ -215,7 +214,6 @@ void analysis_watch_run(analysis_results *r, int64_t run_id, GString *out)
     put_page_table(r, run_id, "SELECT policy, simulated_ns / 1000000 AS ended, EXISTS (SELECT 1"
                               " FROM run_param WHERE run_id = ?1 AND key GLOB 'traffic*.step'"
                               " AND quantity(value) > 0) AS fluid FROM run WHERE run_id = ?1", out);
-    g_string_append_printf(out, ",\"only_probes\":%d", analysis_probe_note(r, id) != NULL);
     g_string_append_printf(out, ",\"bypassed\":%d", analysis_has_route_optimisation(r, id));
     g_string_append_printf(out, ",\"limit_per_group\":%d", analysis_limits_each_group(r, id));
     g_autofree char *aliased = analysis_aliased_agents(r, id, 1);

@@ -174,15 +174,6 @@ static bool tolerates_full_queues(const capacity_policy *p, double loss)
     return true;
 }
 
-/* Is the mean so inaccurate that the true value may violate a limit which the mean meets? */
-static bool may_exceed(const analysis_requirement *r, double mean, analysis_accuracy accuracy)
-{
-    const double error = fmax(accuracy.coarse_s, accuracy.downward_bias_s);
-    return accuracy.censored || analysis_is_unknown(&accuracy) ||
-           (accuracy.misses_outages && accuracy.lower_bound) ||
-           !analysis_requirement_allows(r, mean + error);
-}
-
 /* A metric that meets an upper limit although its value is only a lower bound, or NULL. Loss is
  * left to postponed_loss_of, which estimates how much more it will be. */
 static const char *censored_metric_of(const capacity_policy *p, analysis_results *results,
@@ -193,8 +184,7 @@ static const char *censored_metric_of(const capacity_policy *p, analysis_results
     ANALYSIS_EACH(const analysis_requirement, r, p->requirements)
         if (r->op[0] == '<' && analysis_requirement_allows(r, capacity_mean(t, r->metric)) &&
             !capacity_is_about(r, CAPACITY_LOSS_METRICS) &&
-            may_exceed(r, capacity_mean(t, r->metric),
-                       analysis_runs_accuracy(results, &runs, analysis_metric_row_find(r->metric))))
+            analysis_runs_understate(results, &runs, analysis_metric_row_find(r->metric)))
             return r->metric;
     return NULL;
 }

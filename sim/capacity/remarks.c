@@ -30,7 +30,7 @@ const char *capacity_caveat_text(const capacity_try *t)
                               analysis_value_text(ANALYSIS_SHARE, t->postponed_loss));
     case CAPACITY_CENSORED:
         return analysis_print("%s is only a lower bound, since too many cases were unfinished at "
-                              "the end of the run, or packets were too sparse to measure it",
+                              "the end of the run",
                               analysis_metric_row_find(t->censored_metric)->words);
     case CAPACITY_LATE_IN_TRACE:
         return analysis_print("the crash was judged on the mobility trace from %.0f s on, where it "

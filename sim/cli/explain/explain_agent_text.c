@@ -82,7 +82,7 @@ static void add_refuges(const analysis_agent_story *story, GString *out)
     if (none > 0)
         g_string_append_printf(out, " %" G_GINT64_FORMAT " had not registered with another agent "
                                "when their session or the run ended%s.", none,
-                               f->hit == 0 ? ", but no outage was measured" : "");
+                               f->interrupted == 0 ? ", but no outage was measured" : "");
 }
 
 /* Say which of the failure's outages are not the first ones of the agent's own nodes. */
@@ -112,18 +112,15 @@ static void put_failure(const analysis_agent_story *story, GString *out)
                            failed_words(f->kind));
     if (isfinite(f->outage_s))
         g_string_append_printf(s, " Outages were measured per direction at %" G_GINT64_FORMAT
-                               " node%s: %s on average%s.", f->hit, f->hit == 1 ? "" : "s",
-                               f->outage_text, f->unfinished == 0 ? ""
+                               " node%s: %s on average%s.", f->interrupted,
+                               f->interrupted == 1 ? "" : "s",
+                               analysis_format_seconds(f->outage_s), f->unfinished == 0 ? ""
                                : analysis_print(", with %" G_GINT64_FORMAT " unfinished "
                                                 "(Kaplan-Meier estimate for a node that stays)",
                                                 f->unfinished));
     if (isfinite(f->outage_s))
         add_indirect_outages(story, s);
-    if (f->probe_note)
-        g_string_append_printf(s, " %s.", f->probe_note);
     add_refuges(story, s);
-    if (f->totals_note)
-        g_string_append_printf(s, " %s.", f->totals_note);
     if (f->discoveries > 0)
         g_string_append_printf(s, " Home agent discovery stalled: the router still sent %s "
                                "requests to %s while another agent was in service. %s",

@@ -245,13 +245,6 @@ static void put_node_outages(const analysis_node_story *story, GString *out)
     if (shown < story->outages->len)
         g_string_append_printf(out, "  ... and %u shorter (--json has all)\n",
                                story->outages->len - shown);
-    if (story->outages->len > 0 && story->downloads->len > 0)
-        g_string_append(out, "  the outage of a download includes its retransmission backoff\n");
-    if (story->timing_note)
-        sim_explain_paragraph(analysis_print("%s.", story->timing_note), out);
-    if (story->outages->len == 0 && story->lost > 0 && story->probe_note)
-        sim_explain_paragraph(analysis_print("%s, so this node may have had outages that are not "
-                                             "recorded.", story->probe_note), out);
 }
 
 static void put_setbacks(const analysis_node_story *story, GString *out)
