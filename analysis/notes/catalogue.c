@@ -113,7 +113,7 @@ static const struct {
     {"loss", "loss_* *lost_packets delivered_packets dropped_packets *throughput unserved_*"},
     {"queue", "*queue*"},
     {"load", "*_load *_load_* load_* overloaded_* headroom *jain_* peak_to_mean_* settling_time"},
-    {"outage", "*outage* downtime* failure_* takeover* recovery_time"},
+    {"outage", "*outage* downtime* unavailability failure_* takeover* recovery_time"},
     {"reassignment", "*moves* ping_pongs simultaneous_*"},
     {"signalling", "signalling_bytes* sync_* ike_* storm_*"},
     {"download", "*download* goodput slowest_nodes_rate"},
