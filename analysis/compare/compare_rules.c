@@ -122,15 +122,9 @@ static const char *bound_reason(const analysis_comparison *c, const analysis_com
     if (m->row->role != ANALYSIS_COST &&
         best->sample.n + best->eventless < m->cells[loser].sample.n)
         return analysis_print("%s has a value in fewer runs", c->policies[winner]);
-    const guint lower = m->better > 0 ? loser : winner, higher = winner + loser - lower;
-    if (m->cells[lower].accuracy.lower_bound)
-        return analysis_print("only a lower bound is known for %s", c->policies[lower]);
-    /* A Kaplan-Meier estimate is no strict bound, and may be too high by the whole difference. */
-    const double gap = m->cells[higher].sample.mean - m->cells[lower].sample.mean;
-    const double overshoot_s = m->cells[higher].accuracy.overshoot_s;
-    return gap > 0 && gap < overshoot_s
-        ? analysis_print("the censored estimate for %s may be too high", c->policies[higher])
-        : NULL;
+    const guint lower = m->better > 0 ? loser : winner;
+    return m->cells[lower].accuracy.lower_bound
+        ? analysis_print("only a lower bound is known for %s", c->policies[lower]) : NULL;
 }
 
 const char *analysis_invalidating_note(const analysis_compared *m, guint a, guint b)
