@@ -13,6 +13,7 @@ set ytics nomirror out
 set grid ytics linetype 1 linecolor '#e0e0e0'
 set key outside right top Left reverse
 set errorbars 0.5
+set xtics offset 0, 0.3
 
 # The rank is that of table `variant` in draft.sql.
 of(rank) = sprintf("< awk '$1 == %d' curves", rank)

@@ -6,7 +6,7 @@
 set -euo pipefail
 # shellcheck source=analysis/studies/study.sh
 . "$(dirname "$0")/study.sh"
-more=("$@") runs=$(by_mode 20 3)
+more=("$@") runs=$(by_mode 20 3) runs_of_rows=$(by_mode 10 2)
 begin
 q < "$here/cell.sql"
 q 'create table trial(trial text primary key, network text, load integer, reading text)'
@@ -35,9 +35,10 @@ try() {
     q "insert into trial values ('$trial', '$network', $load, '$reading')"
 }
 
-# vary NETWORK SECTION.KEY=VALUE...: a row of the table of networks.
+# vary NETWORK SECTION.KEY=VALUE...: a row of the table of networks. Large networks take most of the time, so the rows
+# have fewer replications.
 vary() {
-    local network=$1 load reading
+    local network=$1 runs=$runs_of_rows load reading
     shift
     for load in 80 100; do
         for reading in repaired update; do try $reading "$network" $load "$@"; done
@@ -60,7 +61,8 @@ vary 'route optimisation' 'mobile-nodes.route-optimise=100 %' 'correspondents.ro
 {
     q < "$here/draft.sql"
     echo
-    echo "Means of $runs paired replications. ✓ and ✗: significantly better and worse than static DHAAD."
+    echo "Means of $runs paired replications, and of $runs_of_rows in the changed networks."
+    echo '✓ and ✗: significantly better and worse than static DHAAD.'
 } > "$work/draft.md"
 (cd "$work" && gnuplot "$here/draft.gp")
 publish draft.svg
