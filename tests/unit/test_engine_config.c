@@ -2,8 +2,8 @@
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include <criterion/criterion.h>
-#include <signal.h>
 
+#include "aborts.h"
 #include "sim/engine/config.h"
 #include "sim/engine/sink.h"
 
@@ -53,7 +53,7 @@ Test(engine_config, given_and_default_are_told_apart)
     cr_assert(sim_section_given(&sections[1], "model"));
 }
 
-Test(engine_config, a_key_of_no_table_is_a_bug, .signal = SIGABRT)
+Test(engine_config, a_key_of_no_table_is_a_bug, EXPECT_ABORT)
 {
     sim_section_given(&sections[0], "phase");
 }

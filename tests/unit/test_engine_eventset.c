@@ -3,10 +3,10 @@
 
 #include <criterion/criterion.h>
 #include <glib.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <sys/resource.h>
 
+#include "aborts.h"
 #include "sim/engine/block.h"
 #include "sim/engine/eventset.h"
 #include "sim/engine/pending_timers.h"
@@ -368,25 +368,25 @@ static sim_handle stale_handle(sim_eventset *set, bool popped)
     return h;
 }
 
-Test(engine_eventset, cancelling_a_popped_event_is_a_bug, .signal = SIGABRT)
+Test(engine_eventset, cancelling_a_popped_event_is_a_bug, EXPECT_ABORT)
 {
     sim_eventset *set = sim_eventset_new();
     sim_eventset_cancel(set, stale_handle(set, true));
 }
 
-Test(engine_eventset, cancelling_twice_is_a_bug, .signal = SIGABRT)
+Test(engine_eventset, cancelling_twice_is_a_bug, EXPECT_ABORT)
 {
     sim_eventset *set = sim_eventset_new();
     sim_eventset_cancel(set, stale_handle(set, false));
 }
 
-Test(engine_eventset, moving_a_popped_event_is_a_bug, .signal = SIGABRT)
+Test(engine_eventset, moving_a_popped_event_is_a_bug, EXPECT_ABORT)
 {
     sim_eventset *set = sim_eventset_new();
     sim_eventset_move(set, stale_handle(set, true), 9, 1);
 }
 
-Test(engine_eventset, never_is_no_time, .signal = SIGABRT)
+Test(engine_eventset, never_is_no_time, EXPECT_ABORT)
 {
     sim_eventset *set = sim_eventset_new();
     sim_eventset_push(set, INT64_MAX, 1, NULL);

@@ -2,10 +2,10 @@
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include <criterion/criterion.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "aborts.h"
 #include "sim/engine/engine.h"
 #include "sim/engine/fingerprint.h"
 #include "sim/engine/random.h"
@@ -249,7 +249,7 @@ Test(engine_fingerprint, cells_may_be_added_while_seconds_are_open)
     sim_fingerprint_free(fp);
 }
 
-Test(engine_fingerprint, booking_into_a_closed_second_is_a_bug, .signal = SIGABRT)
+Test(engine_fingerprint, booking_into_a_closed_second_is_a_bug, EXPECT_ABORT)
 {
     sim_fingerprint *fp = fp_new();
     book(fp, &effects[3]);
@@ -257,7 +257,7 @@ Test(engine_fingerprint, booking_into_a_closed_second_is_a_bug, .signal = SIGABR
     book(fp, &effects[0]);
 }
 
-Test(engine_fingerprint, closing_twice_is_a_bug, .signal = SIGABRT)
+Test(engine_fingerprint, closing_twice_is_a_bug, EXPECT_ABORT)
 {
     sim_fingerprint *fp = fp_new();
     sim_fingerprint_close_second(fp, 0, NULL, NULL);

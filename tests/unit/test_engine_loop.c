@@ -9,6 +9,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "aborts.h"
 #include "sim/engine/engine.h"
 #include "sim/engine/packet.h"
 
@@ -169,7 +170,7 @@ Test(engine_loop, an_observer_is_last_even_with_a_small_name)
     sim_engine_free(engine);
 }
 
-Test(engine_loop, two_equal_names_are_a_bug, .signal = SIGABRT)
+Test(engine_loop, two_equal_names_are_a_bug, EXPECT_ABORT)
 {
     sim_engine *engine = sim_engine_new();
     box a, b, c;
@@ -308,7 +309,7 @@ static void post_now(box *b, const sim_event *event)
     sim_post(b->engine, event->time_ns, b->id, b->id, 7, NULL);
 }
 
-Test(engine_loop, posting_at_the_present_is_a_bug, .signal = SIGABRT)
+Test(engine_loop, posting_at_the_present_is_a_bug, EXPECT_ABORT)
 {
     box a, b;
     sim_engine *engine = two_boxes(&a, &b);
@@ -317,7 +318,7 @@ Test(engine_loop, posting_at_the_present_is_a_bug, .signal = SIGABRT)
     sim_engine_run(engine, 10);
 }
 
-Test(engine_loop, two_events_with_one_key_are_a_bug, .signal = SIGABRT)
+Test(engine_loop, two_events_with_one_key_are_a_bug, EXPECT_ABORT)
 {
     box a, b;
     sim_engine *engine = two_boxes(&a, &b);
@@ -326,14 +327,14 @@ Test(engine_loop, two_events_with_one_key_are_a_bug, .signal = SIGABRT)
     sim_engine_run(engine, 10);
 }
 
-Test(engine_loop, an_unknown_entity_is_a_bug, .signal = SIGABRT)
+Test(engine_loop, an_unknown_entity_is_a_bug, EXPECT_ABORT)
 {
     box a, b;
     sim_engine *engine = two_boxes(&a, &b);
     sim_post(engine, 1, 2, a.id, 0, NULL);
 }
 
-Test(engine_loop, posting_before_the_seal_is_a_bug, .signal = SIGABRT)
+Test(engine_loop, posting_before_the_seal_is_a_bug, EXPECT_ABORT)
 {
     sim_engine *engine = sim_engine_new();
     box a;
@@ -382,7 +383,7 @@ static void fire_the_wrong_one(box *b, const sim_event *event)
     sim_timer_fired(b->engine, &b->timers[1], event);
 }
 
-Test(engine_loop, a_timer_that_did_not_fire_is_told_apart, .signal = SIGABRT)
+Test(engine_loop, a_timer_that_did_not_fire_is_told_apart, EXPECT_ABORT)
 {
     box a, b;
     sim_engine *engine = two_boxes(&a, &b);
@@ -392,7 +393,7 @@ Test(engine_loop, a_timer_that_did_not_fire_is_told_apart, .signal = SIGABRT)
     sim_engine_run(engine, 100);
 }
 
-Test(engine_loop, a_fired_timer_not_taken_note_of_is_a_bug, .signal = SIGABRT)
+Test(engine_loop, a_fired_timer_not_taken_note_of_is_a_bug, EXPECT_ABORT)
 {
     box a, b;
     sim_engine *engine = two_boxes(&a, &b);

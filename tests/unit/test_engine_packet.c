@@ -2,9 +2,9 @@
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include <criterion/criterion.h>
-#include <signal.h>
 #include <string.h>
 
+#include "aborts.h"
 #include "sim/engine/packet.h"
 
 Test(engine_packet, a_new_packet_is_clean_and_has_room)
@@ -83,7 +83,7 @@ Test(engine_packet, the_last_reference_gives_it_back)
     sim_packet_pool_free(pool);
 }
 
-Test(engine_packet, a_packet_not_given_back_is_a_bug, .signal = SIGABRT)
+Test(engine_packet, a_packet_not_given_back_is_a_bug, EXPECT_ABORT)
 {
     sim_packet_pool *pool = sim_packet_pool_new();
     sim_packet_new(pool, 48);

@@ -6,10 +6,10 @@
 #include <float.h>
 #include <gsl/gsl_cdf.h>
 #include <math.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "aborts.h"
 #include "sim/engine/fingerprint.h"
 #include "sim/engine/random.h"
 
@@ -87,12 +87,12 @@ Test(engine_variates, pow_is_good_for_shares)
     cr_assert_eq(sim_pow(77, 0), 1);
 }
 
-Test(engine_variates, log_of_nothing_is_a_bug, .signal = SIGABRT)
+Test(engine_variates, log_of_nothing_is_a_bug, EXPECT_ABORT)
 {
     sim_log(0);
 }
 
-Test(engine_variates, log_of_no_number_is_a_bug, .signal = SIGABRT)
+Test(engine_variates, log_of_no_number_is_a_bug, EXPECT_ABORT)
 {
     sim_log(nan(""));
 }

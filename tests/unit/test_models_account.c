@@ -2,8 +2,8 @@
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include <criterion/criterion.h>
-#include <signal.h>
 
+#include "aborts.h"
 #include "net_fixture.h"
 
 static fixture f;
@@ -133,14 +133,14 @@ Test(models_account, copies_count)
 }
 
 /* A handler that forgets a packet: the sum breaks although nothing was booked wrongly. */
-Test(models_account, a_forgotten_packet_is_found, .signal = SIGABRT)
+Test(models_account, a_forgotten_packet_is_found, EXPECT_ABORT)
 {
     flow_packet(0);
     model_net_check(&f.net);
 }
 
 /* Booked right, but not given back to the pool. */
-Test(models_account, a_leaked_reference_is_found, .signal = SIGABRT)
+Test(models_account, a_leaked_reference_is_found, EXPECT_ABORT)
 {
     sim_packet *p = sim_packet_ref(flow_packet(0));
     model_consume(&f.net, &a.account, p);

@@ -5,9 +5,9 @@
 
 #include <criterion/criterion.h>
 #include <glib.h>
-#include <signal.h>
 #include <stdio.h>
 
+#include "aborts.h"
 #include "mip6_wire.h"
 #include "net_fixture.h"
 
@@ -281,7 +281,7 @@ Test(models_home_link, joins_are_counted)
     finish();
 }
 
-Test(models_home_link, leaving_twice_is_a_bug, .signal = SIGABRT)
+Test(models_home_link, leaving_twice_is_a_bug, EXPECT_ABORT)
 {
     mip6_addr group = {{0xff, 2, [15] = 9}};
     start(&plain, 2);
@@ -289,7 +289,7 @@ Test(models_home_link, leaving_twice_is_a_bug, .signal = SIGABRT)
     model_home_link_group_leave(home, hosts[1].member, &group);
 }
 
-Test(models_home_link, two_members_with_one_address_are_a_bug, .signal = SIGABRT)
+Test(models_home_link, two_members_with_one_address_are_a_bug, EXPECT_ABORT)
 {
     start(&plain, 2);
     model_home_link_leave(home, hosts[1].member);

@@ -4,8 +4,8 @@
 #include "models/network/link.h"
 
 #include <criterion/criterion.h>
-#include <signal.h>
 
+#include "aborts.h"
 #include "net_fixture.h"
 
 static fixture f;
@@ -109,7 +109,7 @@ Test(models_link, a_link_without_a_rate_takes_packets_ahead_of_time)
     finish();
 }
 
-Test(models_link, a_link_with_a_rate_does_not, .signal = SIGABRT)
+Test(models_link, a_link_with_a_rate_does_not, EXPECT_ABORT)
 {
     model_link_config c = {.rate_bps = 8000000, .delay_ns = 10};
     start(&c);

@@ -3,8 +3,7 @@
 
 #include "mip6_active_standby.h"
 
-#include <signal.h>
-
+#include "aborts.h"
 #include "ha_harness.h"
 
 /* Two members of one group. Each gets the other's messages at once, unless it is cut off. */
@@ -222,7 +221,7 @@ Test(proto_active_standby, groups_that_it_has_not_are_ignored)
     done(b);
 }
 
-Test(proto_active_standby, two_groups_of_one_vrid_are_a_bug, .signal = SIGABRT)
+Test(proto_active_standby, two_groups_of_one_vrid_are_a_bug, EXPECT_ABORT)
 {
     bed *b = make();
     mip6_vrrp_config twice[2] = {b->vrrp[0], b->vrrp[0]};
