@@ -15,6 +15,7 @@ deb:
 
 # Conda packages, in a channel of their own: `conda install -c ./build/conda -c conda-forge mip6sim`.
 # rattler-build builds them. Where it is missing, a conda client installs it in the build folder.
+# The channel starts empty: the index of an earlier build has other checksums for the same file names.
 CONDA_CLIENT  = $(firstword $(CONDA_EXE) $(MAMBA_EXE) $(shell type -P micromamba mamba conda))
 CONDA_TOOLS  := $(abspath $(BUILD))/conda-tools
 RATTLER_BUILD = $(or $(shell type -P rattler-build),$(CONDA_TOOLS)/bin/rattler-build)
@@ -27,7 +28,7 @@ conda-tools:
 	$(Q)[ -x $(RATTLER_BUILD) ] || $(CONDA_CLIENT) create --quiet --yes --prefix $(CONDA_TOOLS) \
 	    --override-channels --channel conda-forge rattler-build
 conda: conda-tools
-	$(Q)mkdir -p $(BUILD)/conda
+	$(Q)rm -rf $(BUILD)/conda && mkdir -p $(BUILD)/conda
 	$(Q)env -u MAKEFLAGS -u MAKELEVEL MIP6SIM_VERSION=$(VERSION) $(RATTLER_BUILD) build --recipe sim/conda \
 	    --output-dir $(abspath $(BUILD))/conda --channel conda-forge
 	$(Q)chmod -R a+rX $(BUILD)/conda
