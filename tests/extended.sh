@@ -1,24 +1,39 @@
 #!/usr/bin/env bash
-# `make check-extended`: the suites that are too slow for `make check`. Every step runs, also after a
-# failure, and its output is kept in build/extended/STEP.log. Usage: extended.sh [STEP...]
+# `make check-extended`: all suites of CI that `make check` leaves out. The output of each step is also kept in
+# build/extended/STEP.log. Usage: extended.sh [STEP...]
 set -uo pipefail
 cd "$(dirname "$0")/.." || exit 3
 # Each step names its own build, and each make uses all processors.
 unset MAKEFLAGS MAKELEVEL T QUICK BUILD
 DEV=${DEV:-}
-steps=(scenarios sanitizers determinism releases reference approximations regress broken fuzz metrics deb conda lint)
+steps=(tidy wire scenarios daemons manual sanitizers determinism releases reference approximations regress broken fuzz
+    metrics deb conda lint)
+logs=build/extended verbose=1
+. tests/driver.sh
 
 # ---- the steps: each is a function, which ends at its first failing command -----------------------
 
-# The settings of `make check`, whose objects are reused.
-as_checked() { make --no-print-directory WERROR=1 PRECOMPILE=1 "$@"; }
+# CI also runs `make check` with this setting, so its objects are reused.
+as_checked() { make --no-print-directory WERROR=1 "$@"; }
 program=build/${DEV:+dev/}mip6sim
-SKIPPED=77
-skip() { echo "$*"; exit $SKIPPED; }
+
+step_tidy() { as_checked tidy; }
 
 step_lint() {
     git rev-parse -q --verify HEAD >/dev/null || skip 'there is no git history here'
     as_checked lint
+}
+
+step_wire() { as_checked wire; }
+
+step_daemons() {
+    as_checked live-check | tee "$work/outcome"
+    ! grep '^skipped: no towns' "$work/outcome" >"$work/why" || skip "$(cat "$work/why")"
+}
+
+step_manual() {
+    as_checked all
+    tests/readme.sh "$program"
 }
 
 step_scenarios() { as_checked scenario SLOW=only; }
@@ -118,55 +133,13 @@ for name; do
     [[ " ${steps[*]} " == *" $name "* ]] || { echo "there is no step $name; the steps are: ${steps[*]}" >&2; exit 2; }
 done
 [ $# -gt 0 ] || set -- "${steps[@]}"
-logs=build/extended
-mkdir -p $logs
-scratch=$(mktemp -d)
 
-# run_step NAME: keeps its output in its log, and its exit code and times in files of $scratch.
-run_step() {
-    local name=$1 work=$scratch/$1 TIMEFORMAT='%0R %0U %0S'
-    mkdir -p "$work"
-    { time (set -e; "step_$name") 2>&1 | tee "$logs/$name.log"; } 2>"$scratch/$name.time"
-    echo "${PIPESTATUS[0]}" >"$scratch/$name.code"
-}
-
-# The lint runs beside the other steps at the lowest priority, so that it uses the processor that they leave idle.
-lint_job=
-if [[ " $* " == *' lint '* ]]; then
-    as_checked build/gen/version.h
-    set -m      # in a process group of its own, which ends as a whole
-    { renice -n 19 "$BASHPID"; run_step lint; } >/dev/null &
-    set +m
-    lint_job=$!
-fi
-trap 'rm -rf "$scratch"; [ -z "$lint_job" ] || kill -- "-$lint_job" 2>/dev/null' EXIT
-
-passed=0 skipped=0 failed=() summary=()
+# Three steps run beside the others: the daemon tests mostly wait, and the manual and the lint use a processor that would
+# be idle. Their programs are built first, because two makes must not write the same file.
+[[ " $* " != *' lint '* ]] || { as_checked -s build/gen/version.h && start lint 19; }
+[[ " $* " != *' manual '* ]] || { as_checked -s all && start manual; }
+[[ " $* " != *' daemons '* ]] || { as_checked -s live-programs && start daemons; }
 for name; do
-    printf '== %s\n' "$name"
-    if [ "$name" = lint ]; then
-        wait "$lint_job"
-        lint_job=
-        cat "$logs/lint.log"
-    else
-        run_step "$name"
-    fi
-    code=$(<"$scratch/$name.code")
-    case $code in
-        0) outcome=ok passed=$((passed + 1)) ;;
-        "$SKIPPED") outcome="skipped ($(tail -n 1 "$logs/$name.log"))" skipped=$((skipped + 1)) ;;
-        *) outcome=FAILED failed+=("$name") ;;
-    esac
-    read -r elapsed user system < <(tail -n 1 "$scratch/$name.time")
-    summary+=("== $name: $outcome, $elapsed s ($((user + system)) s of CPU)")
-    echo "${summary[-1]}"
+    finish "$name"
 done
-
-for name in "${failed[@]}"; do
-    printf '\n== %s FAILED; `make check-extended T=%s` repeats it. The end of %s:\n' "$name" "$name" "$logs/$name.log"
-    tail -n 30 "$logs/$name.log" | sed 's/^/    /'
-done
-printf '\n'
-printf '%s\n' "${summary[@]}"
-printf '%d passed, %d failed, %d skipped\n' $passed ${#failed[@]} $skipped
-[ ${#failed[@]} = 0 ]
+conclude

@@ -12,6 +12,8 @@ $(UNIT): $(UNIT_PARTS)
 # sanitizers' reports go to files, and any such file is a failure. One job more than processors:
 # some tests wait.
 LEAKS ?= 1
+count_unit_tests = awk '/^not ok/ {failed++} /^ok/ {if (/ \# SKIP/) skipped++; else passed++} \
+    END {printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped}' $(BUILD)/tests/unit.tap
 .PHONY: unit
 unit: deps-check
 	$(Q)$(MAKE) --no-print-directory $(UNIT)
@@ -19,7 +21,7 @@ unit: deps-check
 	$(Q)ASAN_OPTIONS=log_path=$(abspath $(BUILD))/tests/asan:detect_leaks=$(LEAKS) \
 	    UBSAN_OPTIONS=print_stacktrace=1 MIP6SIM=$(BINARY) MIP6_SHARED=$(SHARED) \
 	    $(UNIT) -j3 $(if $(T),--filter '$(T)') --tap=$(BUILD)/tests/unit.tap 2>&1 | tee $(BUILD)/tests/unit.log; \
-	    exit $${PIPESTATUS[0]}
+	    code=$${PIPESTATUS[0]}; $(if $(T),,$(count_unit_tests);) exit $$code
 	$(Q)if ls $(BUILD)/tests/asan.* >/dev/null 2>&1; then \
 	    echo 'sanitizer reports:'; cat $(BUILD)/tests/asan.*; \
 	    echo 'LSAN_OPTIONS=fast_unwind_on_malloc=0 completes stacks that end in GLib; it is slow, so use T='; exit 1; fi
@@ -34,6 +36,7 @@ unit: deps-check
 # the coverage counters that `make fuzz-seeded` needs.
 .PHONY: all-sanitized unit-sanitized scenario-sanitized fuzzers-sanitized
 all-sanitized unit-sanitized scenario-sanitized fuzzers-sanitized: %-sanitized:
+	@$(call install_packages,$(CLANG_PACKAGES))
 	$(Q)$(MAKE) --no-print-directory $* SANITIZE=1 BUILD=build/check-clang CC=clang DEBUG=-g1 \
 	    OPT='-O0 -fsanitize-coverage=inline-8bit-counters,pc-table' PATH_OPT=-O1
 
@@ -60,7 +63,8 @@ $(BUILD)/wire/%: tests/wire/%.c $(SAMPLES) $(LIBSIM) $(LIBMIP6)
 	$(Q)$(CC) $(SIM_FLAGS) -Itests/unit -o $@ $^ $(TEST_LIBS) $(PKG_LIBS)
 
 .PHONY: wire
-wire: deps-check
+wire:
+	@$(call install_packages,$(CHECK_PACKAGES) $(NETWORK_PACKAGES))
 	$(Q)$(MAKE) --no-print-directory $(BINARY) $(WIRE)
 	$(Q)MIP6_SHARED=$(SHARED) tests/wire/run.sh $(BINARY) $(BUILD)/wire $(T)
 
@@ -96,20 +100,24 @@ $(BUILD)/live/crowd: LIVE_LIBS = $(LIBMIP6) $(TEST_LIBS)
 $(BUILD)/live/%.so: tests/live/%.c $(call flags,sim)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(SIM_FLAGS) -shared -fPIC -o $@ $<
-.PHONY: live-check
-live-check: deps-check
-	$(Q)$(MAKE) --no-print-directory $(BINARY) daemons $(addprefix $(BUILD)/live/,crowd clock.so no_memory.so old_kernel.so)
+.PHONY: live-check live-programs
+live-programs: $(BINARY) daemons $(addprefix $(BUILD)/live/,crowd clock.so no_memory.so old_kernel.so)
+	@:
+live-check:
+	@$(call install_packages,$(CHECK_PACKAGES) $(NETWORK_PACKAGES))
+	$(Q)$(MAKE) --no-print-directory live-programs
 	$(Q)tests/live/run.sh $(BUILD) $(T)
 
 # Rules about the source and proof of the library's isolation; clang-tidy on new files.
 .PHONY: tidy lint
 tidy: $(LIBMIP6) $(BINARY)
 	$(Q)tests/tidy.sh $(LIBMIP6)
-lint: deps-check
+lint:
+	@$(call install_packages,$(CHECK_PACKAGES) $(LINT_PACKAGES))
 	$(Q)$(MAKE) --no-print-directory $(BUILD)/gen/version.h
 	$(Q)QUICK=$(QUICK) tests/lint.sh -std=c11 -D_GNU_SOURCE -I. -Iproto -I$(BUILD)/gen -Itests/unit $(PKG_CFLAGS)
 
-# Scenario files, whole runs, bad input, from the command line. SLOW=no and SLOW=only: see tests/scenario/slow.txt.
+# Scenario files, whole runs, bad input, from the command line. SLOW=no and SLOW=only: see tests/scenario/core.txt.
 .PHONY: scenario
 scenario: $(BINARY) $(LIBMIP6)
 	$(Q)tests/scenario/run.sh $(BINARY) $(T)
@@ -142,20 +150,25 @@ approximations: $(BINARY)
 trace: $(BINARY)
 	$(Q)tests/trace/run.sh $(BINARY) $(T)
 
+# All that `make check` compiles, so that its suites can then run side by side.
+.PHONY: check-programs
+check-programs: all $(VALIDATE) $(if $(WITHOUT_CRITERION),,$(UNIT))
+	@:
+
 # What CI runs after `make check`. T='lint fuzz' picks steps.
 .PHONY: check-extended
-check-extended: deps-check
+check-extended: deps-extended
 	$(Q)tests/extended.sh $(T)
 
 .PHONY: coverage
-coverage: deps-check
+coverage: deps-extended
 	@tests/install.sh $(COVERAGE_PACKAGES)
 	$(Q)tests/coverage.sh
 
 # Random loops, many seeds and the unit tests without a short cut, for twenty minutes, under the
 # sanitizers; and that no step of a failure costs all nodes.
 .PHONY: check-long
-check-long: deps-check
+check-long: deps-extended
 	@tests/install.sh $(BROWSER_PACKAGES)
 	$(Q)$(MAKE) --no-print-directory lint
 	$(Q)$(MAKE) --no-print-directory steps
@@ -172,6 +185,7 @@ check-long: deps-check
 # One fingerprint whatever the compiler, the optimisation and the processor.
 .PHONY: determinism determinism-quick
 determinism:
+	@$(call install_packages,$(CLANG_PACKAGES))
 	$(Q)tests/determinism.sh full
 determinism-quick:
 	$(Q)tests/determinism.sh quick
@@ -216,7 +230,8 @@ fuzzers: $(FUZZERS)
 # get as far as the mobility options. T=name picks. fuzz-seeded is short and repeatable.
 FUZZ_SECONDS ?= 60
 .PHONY: fuzz fuzz-seeded
-fuzz: deps-check
+fuzz:
+	@$(call install_packages,$(CHECK_PACKAGES) $(CLANG_PACKAGES))
 	$(Q)$(MAKE) --no-print-directory fuzzers CC=clang SANITIZE=1 BUILD=build/fuzz \
 	    OPT='-O1 -fsanitize=fuzzer-no-link'
 	$(Q)tests/fuzz/run.sh build/fuzz/fuzz $(FUZZ_SECONDS) $(T)
