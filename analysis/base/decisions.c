@@ -33,7 +33,8 @@ bool analysis_counts_per_capacity(analysis_results *results, int64_t run_id)
     return least > 0 && least < most;
 }
 
-const char *analysis_branch_words(const char *branch)
+/* Returns NULL for a name that a policy program has chosen. */
+static const char *known_branch_words(const char *branch)
 {
     static const char *const words[][2] = {
         {"queue-light", "it was busy, and another agent was lightly loaded"},
@@ -51,6 +52,18 @@ const char *analysis_branch_words(const char *branch)
     for (size_t i = 0; i < G_N_ELEMENTS(words); i++)
         if (strcmp(words[i][0], branch) == 0)
             return words[i][1];
+    return NULL;
+}
+
+bool analysis_is_program_branch(const char *branch)
+{
+    return strcmp(branch, "program") == 0 || !known_branch_words(branch);
+}
+
+const char *analysis_branch_words(const char *branch)
+{
+    if (known_branch_words(branch))
+        return known_branch_words(branch);
     g_autofree char *said = g_strdup_printf("the policy's program said \"%s\"", branch);
     return g_intern_string(said);
 }

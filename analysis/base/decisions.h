@@ -38,3 +38,5 @@ bool analysis_counts_per_capacity(analysis_results *results, int64_t run_id);
 /* Text for an ANALYSIS_BRANCH, to follow "ha2 moved it because": "it was busy, and another agent
  * was lightly loaded". An unknown branch is taken for the words of an external policy program. */
 const char *analysis_branch_words(const char *branch);
+/* Did a policy program make the decision with this branch? */
+bool analysis_is_program_branch(const char *branch);
