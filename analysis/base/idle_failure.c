@@ -10,7 +10,7 @@
     " ORDER BY t_ns DESC LIMIT 1 OFFSET " BACK ")"
 
 /* SQL: failure `f` met an idle agent. If the agent had nodes and none lost a packet, the failover
- * was lossless and the agent was not idle. In fluid mode the counts cover only nodes with probes,
+ * was lossless and the agent was not idle. In older files the counts cover only nodes with probes,
  * so the samples must also show that the agent forwarded nothing. Interruptions of unknown cause
  * may be due to the failure, so a run that has some has no idle failure. An idle agent can still
  * cause outages, as a hung standby does when it claims a group, but these are not a failover. */
@@ -28,11 +28,4 @@ static bool counts_nodes(analysis_results *r)
 const char *analysis_idle_failure_sql(analysis_results *r)
 {
     return counts_nodes(r) ? IDLE : "0";
-}
-
-double analysis_unobserved_failures(analysis_results *r, const char *run_ids)
-{
-    return !counts_nodes(r) ? 0 : analysis_number(r,
-        "SELECT count(*) FROM failure f WHERE run_id IN (%s) AND nodes_bound = 0 AND nodes_hit = 0"
-        " AND NOT " IDLE, run_ids);
 }

@@ -8,7 +8,3 @@
 
 /* Returns an SQL condition: the row `f` of table `failure` met an idle agent. Do not free it. */
 const char *analysis_idle_failure_sql(analysis_results *results);
-
-/* Returns the number of failures that only look idle: the agent was at work, but served none of the
- * nodes on which outages are measured. */
-double analysis_unobserved_failures(analysis_results *results, const char *run_ids);

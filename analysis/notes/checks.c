@@ -30,6 +30,14 @@ static char *check_idle_failures(analysis_results *results, const char *ids)
         " WHERE idle AND share > 0.5", analysis_idle_failure_sql(results), ids);
 }
 
+static char *check_outage_method(analysis_results *results, const char *ids)
+{
+    (void)results;
+    return g_strdup_printf("SELECT run_id, NULL, NULL FROM run WHERE run_id IN (%s)"
+                           " AND " MEASURED("'failure_outage_mean'") " IS NOT NULL AND NOT EXISTS "
+                           MEASURED("'downtime_per_node'"), ids);
+}
+
 /* A burst at the end of the warm-up looks like a backlog, so replications are judged together. */
 static char *check_warm_up(analysis_results *results, const char *ids)
 {
@@ -145,6 +153,7 @@ static char *check_signalling_drops(analysis_results *results, const char *ids)
 const analysis_check analysis_checks[] = {
     {"incomplete-run", check_incomplete_runs},
     {"idle-failure", check_idle_failures},
+    {"outages-from-packets", check_outage_method},
     {"short-warm-up", check_warm_up},
     {"moving-start", check_start_times},
     {"traffic-follows-capacity", check_swept_capacity},

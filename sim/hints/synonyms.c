@@ -150,7 +150,7 @@ const sim_synonym sim_synonyms[] = {
     {"throughput", "sampled_throughput rate loads"},
     {"cpu", "mean_load per-packet"},
     {"e2edelay endtoenddelay responsetime", "delay_mean"},
-    {"availability uptime reliability", "loss_ratio failure_outage_mean"},
+    {"availability uptime reliability", "unavailability downtime_per_node loss_ratio"},
     {"jitter pdv ipdv", "delay_p99"},
     {"cdf ccdf ecdf histogram", "delay"},
     {"heatmap", "loads"},
