@@ -13,8 +13,9 @@ typedef struct analysis_typical {
     bool is_closest;            /* false if all replications are equally close */
 } analysis_typical;
 
-/* The runs that take part in the choice, as "1, 2, 5": run_ids, and the comparable runs of other
- * policies, so that selecting policies does not change the replication. g_free. */
+/* Returns run_ids and the comparable runs of other policies, as "1, 2, 5". With these as peers, a
+ * command about one policy chooses the replication that the figures of all policies show.
+ * g_free. */
 char *analysis_typical_peers(analysis_results *results, const GArray *run_ids);
 /* Selects the points of a sweep whose losses decide which replication is typical: only the point of
  * the given run, or all points. */

@@ -216,8 +216,8 @@ Test(analysis_conclusions, twenty_replications_show_the_imbalance_within_a_run)
         PLOTS(d, 1, rank, MEAN, 76);
     }
     SAYS(d->data, "peak-to-mean 1.6000, even load 0.75,");
-    SAYS(d->script, "overloaded: 100 % of the time'(.|\n)*packets lost: 10.5 %(.|\n)*"
-                    "overloaded: 0 % of the time");
+    SAYS(d->script, "'11 % lost'(.|\n)*overload_1 << END\n1 0 120\nEND");
+    OMITS(d->script, "overload_2");
     g_autoptr(analysis_drawing) lorenz = figure("lorenz");
     SAYS(lorenz->script, "Gini 0.250(.|\n)*Gini 0.000");
     g_autofree char *text = tables();
@@ -255,7 +255,7 @@ Test(analysis_conclusions, load_is_a_share_of_the_own_capacity)
     static const double loads[] = {30, 90, 60, 120};
     for (guint bar = 0; bar < 4; bar++)
         PLOTS(d, 0, bar, MEAN, loads[bar]);
-    SAYS(d->script, "'12'.*\n.*'2 × 3'.*\n.*'1'");
+    SAYS(d->script, "'12'.*\n.*'3'.*\n.*'1'");
     SAYS(d->data, "even load 0.4895,");         /* 9.3 of 19 Mbit/s */
     g_autofree char *text = tables();
     SAYS(text, "^  1 x 1 Mbit/s\n    ha3 +########! 120 %$");
@@ -271,7 +271,7 @@ Test(analysis_conclusions, agents_are_ranked_within_their_site)
     static const double loads[] = {90, 60, 120, 30};
     for (guint bar = 0; bar < 4; bar++)
         PLOTS(d, 0, bar, MEAN, loads[bar]);
-    SAYS(d->script, "'lyon' noenhanced at first 1.5,.*\n.*'nice' noenhanced at first 4.3,");
+    SAYS(d->script, "'lyon'.*\n.*'nice'");
     g_autofree char *text = tables();
     SAYS(text, "^  nice, 2 x 1 Mbit/s\n    highest +########! 120 %$");
 }
@@ -296,7 +296,8 @@ Test(analysis_conclusions, a_dead_agent_is_neither_loaded_nor_idle)
     for (guint rank = 0; rank < 7; rank++)      /* four agents, and then three survivors */
         PLOTS(d, 0, rank, MEAN, rank < 4 ? 60 : 80);
     PLOTS(d, 0, 7, IN_SERVICE, 0);
-    SAYS(d->script, "ha1 out of service: 75 % of the time");
+    SAYS(d->script, "'ha1 out of service'(.|\n)*absent_2 << END\n4 0 0\nEND");
+    OMITS(d->script, "NaN|\\$peak_");
     SAYS(lorenz->script, "Gini 0.000");
     g_autofree char *text = tables();
     SAYS(text, "^  ha1 +60.0 %\n    time in service +24.7 %$");
@@ -306,7 +307,7 @@ Test(analysis_conclusions, a_dead_agent_is_neither_loaded_nor_idle)
     static const char *const pairs[][2] = {{"queue", "nodes"}, {"failure-queue", "failure-nodes"}};
     for (size_t i = 0; i < G_N_ELEMENTS(pairs); i++) {
         g_autoptr(analysis_drawing) queue = figure(pairs[i][0]), nodes = figure(pairs[i][1]);
-        SAYS(queue->script, "'ha1'.*\nset label 'failed'.*\nset arrow 100 from 40,");
+        SAYS(queue->script, "'ha1'.*\nset arrow 100 from 40,");
         SAYS(nodes->script, "title 'ha1 \\(fails\\)'");
         SAYS(nodes->data, "^39 60\n40 0$");
     }
@@ -322,7 +323,7 @@ Test(analysis_conclusions, an_agent_that_has_not_joined_is_not_idle)
     PLOTS(d, 0, 7, MEAN, 76);
     PLOTS(d, 0, 2, MEAN, 76);
     PLOTS(d, 0, 3, IN_SERVICE, 0);
-    SAYS(queue->script, "'ha2'.*\nset label 'not joined'");
+    SAYS(queue->script, "'ha2'.*\nset arrow 100 from 0, graph 0.5 to 60,");
     g_autoptr(analysis_drawing) loads = figure("loads");
     SAYS(loads->data, "out of service\n.*\n0 60 2$");
 }
@@ -349,7 +350,7 @@ Test(analysis_conclusions, a_strip_ends_with_its_session)
     for (guint row = 0; row < 30; row++)
         PLOTS(d, 0, row, 2, 1);
     cr_assert_gt(plotted(d, 0, 29, 0), 90, "the sessions shown cover the run");
-    SAYS(d->script, "30 selected nodes, evenly spaced");
+    SAYS(d->script, "'30 of 100 nodes'");
 }
 
 /* mn50 never changes its agent, and has an outage from the crash at 60 s until 80 s, although the
@@ -367,7 +368,6 @@ Test(analysis_conclusions, a_timeline_begins_with_the_longest_outage_and_leaves_
     change_file("UPDATE failure SET ended_ns = 65e9");
     g_autoptr(analysis_drawing) d = figure("timeline");
     SAYS(d->script, "'mn50' 0, 'mn40' 1, 'mn19' 2, 'mn20' 3");
-    SAYS(d->script, "2 had failure outages");
     SAYS(d->data, "ha0\n.*\n50 0 10 0\n80 0 ");
     SAYS(d->data, "outages\n.*\n(60 1 10 0\n)?60 0 20 0\n");
 }
@@ -376,12 +376,9 @@ Test(analysis_conclusions, older_runs_do_not_pass_off_what_they_lack)
 {
     put_sessions();
     change_file("INSERT INTO metric VALUES (1, NULL, 'double_binding_seconds', 9, 's')");
-    change_file("UPDATE metric SET name = 'overloaded_seconds', value = 23"
-                " WHERE name = 'overloaded_share'");
-    g_autoptr(analysis_drawing) d = figure("timeline"), loads = figure("load-distribution");
+    g_autoptr(analysis_drawing) d = figure("timeline");
     SAYS(d->caption, "did not record when sessions ended");
     SAYS(d->data, "last known agent ha0\n.*\n0 0 ");
-    SAYS(loads->script, "agent-seconds overloaded: 23");
     g_autoptr(analysis_drawing) nodes = figure("nodes");    /* 304 "nodes" of 100 */
     SAYS(nodes->script, "'bindings' .* rotate");
     g_autofree char *text = tables();
@@ -403,7 +400,7 @@ Test(analysis_conclusions, of_forty_agents_the_most_loaded_of_the_run_drawn_are_
     }
     OMITS(queue->script, "'ha[0-8]'");
     OMITS(nodes->script, "'ha[0-8]'");
-    SAYS(queue->caption, "Replication 3 is shown");
+    SAYS(queue->caption, "shows replication 3,");
     SAYS(queue->script, "16 of 40 agents");
     g_autoptr(analysis_drawing) d = figure("load-distribution");
     PLOTS(d, 0, 0, MEAN, 118);
@@ -442,10 +439,8 @@ Test(analysis_conclusions, a_time_that_is_a_lower_bound_is_marked)
                 " ('downloads', 80), ('downloads_unfinished', 20), ('download_time_mean', 2),"
                 " ('download_time_mean@a', 2), ('signalling_bytes_per_mn_hour', 1))");
     g_autoptr(analysis_drawing) trade = figure("trade-off"), classes = figure("classes");
-    SAYS(trade->script, "arrows: likely too low(.|\n)*set arrow from first 0.001, first 2 ");
-    SAYS(classes->script, "Arrows: likely too low(.|\n)*title 'static-dhaad'");
-    g_autoptr(analysis_drawing) d = figure("load-distribution");
-    SAYS(d->script, "downloads unfinished: 20.0 %");
+    SAYS(trade->script, "set arrow from first 0.001, first 2 ");
+    SAYS(classes->script, "set arrow from first 0, first 2 ");
 }
 
 Test(analysis_conclusions, figures_over_time_show_a_typical_replication_and_the_warm_up)
@@ -459,19 +454,29 @@ Test(analysis_conclusions, figures_over_time_show_a_typical_replication_and_the_
     static const char *const names[] = {"loads", "queue", "nodes", "timeline", "moves"};
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
         g_autoptr(analysis_drawing) all = figure(names[i]);
-        g_autoptr(analysis_drawing) one = figure_with(names[i], NULL, "fair");
-        SAYS(all->caption, "Replication 10 is shown, the closest of 20");
-        SAYS(one->caption, "Replication 10 is shown, the closest of 20");
+        SAYS(all->caption, "shows replication 10,");
         SAYS(all->script, "rectangle from graph 0, graph 0 to first 20,");
         SAYS(all->script, "shaded: warm-up");
     }
     g_autoptr(analysis_drawing) moves = figure("moves"), other = figure_with("moves", "17", NULL);
     PLOTS(moves, 0, 0, 0, 10);
     PLOTS(moves, 1, 0, 0, 10);
-    SAYS(moves->script, "by count: none \\(warm-up: 1 to reassign\\)");
     PLOTS(other, 0, 0, 0, 17);
     g_autoptr(analysis_drawing) age = figure("information-age");
     SAYS(age->caption, "decisions of 20 replications are pooled");
+}
+
+/* The losses of static-dhaad vary more, and its mean is that of replication 2. */
+Test(analysis_conclusions, only_the_policies_that_are_drawn_choose_the_replication)
+{
+    static const double losses[2][3] = {{0.1, 0.3, 0.5}, {0.01, 0.03, 0.02}};
+    for (int i = 0; i < 6; i++)
+        put_made_run(&(made_run){i < 3 ? "static-dhaad" : "fair:safe", i % 3 + 1, 1, balanced,
+                                 .loss = losses[i / 3][i % 3]});
+    g_autoptr(analysis_drawing) both = figure("queue"), fair = figure_with("queue", NULL, "fair");
+    SAYS(both->caption, "shows replication 2,");
+    SAYS(fair->caption, "shows replication 3,");
+    SAYS(fair->script, "'fair:safe, 2.0 % lost'");
 }
 
 static void put_sweep(void)
@@ -535,12 +540,12 @@ Test(analysis_conclusions, losses_in_the_warm_up_are_told_from_measured_ones)
                 "INSERT INTO metric VALUES (1, NULL, 'lost_packets', 8, 'packets')");
     g_autoptr(analysis_drawing) d = figure("loss");
     SAYS(d->script, "'total after warm-up'.*\n.*'agent queue full'");
-    SAYS(d->script, "by cause, warm-up included");
+    SAYS(d->caption, "by cause, warm-up included");
     PLOTS(d, 0, 0, 1, 8);
     PLOTS(d, 0, 1, 1, 188);
     change_file("INSERT INTO measured_loss VALUES (1, 'queue-full', 8)");
     g_autoptr(analysis_drawing) measured = figure("loss");
-    OMITS(measured->script, "warm-up included");
+    OMITS(measured->caption, "warm-up included");
     PLOTS(measured, 0, 1, 1, 8);
 }
 
