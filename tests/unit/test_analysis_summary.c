@@ -249,10 +249,12 @@ Test(analysis_summary, policies_side_by_side_and_replications_averaged)
     has(text, "^  Jain's index of load +0.600 \\(0.141\\) +0.900$");
     has(text, "^Means over replications \\(standard deviation; confidence intervals need 20\\)$");
     has(text, "seed 1, 3 runs of ");
-    has(text, "^run 4 \\(hybrid:tuned\\): interrupted at 60.000 s$");
+    has(text, "^invalid: .*interrupted.* 60 s \\(hybrid:tuned, 1 of 2 runs\\).*"
+              "\\[incomplete-run\\]$");
     g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
     for (char **l = lines; *l; l++)
-        cr_assert_leq(g_utf8_strlen(*l, -1), 80, "%s", *l);
+        if (!g_str_has_prefix(*l, "invalid: "))     /* Piped notes are not wrapped. */
+            cr_assert_leq(g_utf8_strlen(*l, -1), 80, "%s", *l);
 }
 
 Test(analysis_summary, many_policies_become_several_tables)
