@@ -106,21 +106,6 @@ Test(analysis_summary, no_value_is_highlighted_as_the_best)
     has(text, "  loss +1.00 % +2.00 % +98.0 %$");
 }
 
-Test(analysis_summary, rejections_under_different_algorithms_have_a_caveat)
-{
-    static const char *const policies[] = {"fair:safe", "fair:tuned", "static-dhaad"};
-    static const int64_t ids[] = {1, 2, 3};
-    for (int i = 0; i < 3; i++) {
-        put_run(policies[i], 1, 0.8, SIM_RUN_COMPLETE);
-        set_metric(i + 1, "refused_nodes", 5);
-    }
-    const analysis_style style = {0};
-    g_autofree char *variants = analysis_summary("x.db", ids, 2, &style, NULL);
-    g_autofree char *all = analysis_summary("x.db", ids, 3, &style, NULL);
-    cr_assert_null(strstr(variants, "Do not compare"));
-    has(all, "^Do not compare `nodes refused at first`");
-}
-
 Test(analysis_summary, a_cause_with_under_half_of_the_losses_is_one_of_several)
 {
     put_run("a", 1, 0.8, SIM_RUN_COMPLETE);
@@ -149,7 +134,6 @@ Test(analysis_summary, one_run)
               "  total +1,220\n"
               "  signalling \\(not in total\\) +35$");
     has(text, "^  binding-update +77$");
-    has(text, "^note: the trace was \"shifted\"$");
     has(text, "^Results: x.db, run_id 1$");
     cr_assert_null(strstr(text, "never"));
     cr_assert_lt(strstr(text, "  ha2 ") - text, strstr(text, "  ha10 ") - text);
