@@ -35,8 +35,8 @@ static const char *const involved_keys[ANALYSIS_N_REASONS] = {
                                       "determine how long a node tries a failed agent.",
     [ANALYSIS_REASON_UNSYNCHRONISED] = "`lifetime` in [mobile-nodes] determines how soon a node "
                                        "renews its binding.",
-    [ANALYSIS_REASON_START] = "Metrics exclude the losses before a first registration only during "
-                              "`warm-up` in [scenario].",
+    [ANALYSIS_REASON_START] = "`setup-time` in [mobile-nodes] gives a new node time to register "
+                              "before its traffic begins.",
     [ANALYSIS_REASON_ACCESS] = "`rate` and `queue-limit` in [access] limit the total traffic of "
                                "all nodes in a cell.",
     [ANALYSIS_REASON_CORRESPONDENT] = "`rate` and `queue-limit` in [correspondents] limit each "
