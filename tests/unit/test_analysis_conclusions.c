@@ -216,7 +216,7 @@ Test(analysis_conclusions, twenty_replications_show_the_imbalance_within_a_run)
         PLOTS(d, 1, rank, MEAN, 76);
     }
     SAYS(d->data, "peak-to-mean 1.6000, even load 0.75,");
-    SAYS(d->script, "'11 % lost'(.|\n)*overload_1 << END\n1 0 120\nEND");
+    SAYS(d->script, "'10 % lost'(.|\n)*overload_1 << END\n1 0 120\nEND");
     OMITS(d->script, "overload_2");
     g_autoptr(analysis_drawing) lorenz = figure("lorenz");
     SAYS(lorenz->script, "Gini 0.250(.|\n)*Gini 0.000");
