@@ -17,7 +17,10 @@ bool analysis_mean_exceeds(const analysis_comparison *c, const double *excess, d
             known[n++] = excess[i];
     const analysis_sample s = analysis_sample_of(known, n);
     const analysis_interval interval = analysis_skewed_interval(&s, c->level);
-    const bool is_significant = c->pairs->len == 1 || (interval.known && interval.low > 0);
+    /* With few pairs, the correction for skewness can stretch the interval across zero although
+     * every pair is far from it, so Student's interval suffices too. */
+    const double low = fmax(interval.low, s.mean - analysis_t_half(&s, c->level));
+    const bool is_significant = c->pairs->len == 1 || (interval.known && low > 0);
     return n > 0 && is_significant && s.mean > least;
 }
 
@@ -73,21 +76,26 @@ static bool has_more_unserved(const analysis_compare_side *side, const analysis_
                                  fmax(negligible, ANALYSIS_TRIFLE_PERCENT / 100.0 * others_mean));
 }
 
-/* Elastic traffic retransmits its lost packets, so only its unfinished downloads are unserved. */
 static bool delivers_less(const analysis_compare_side *side, const analysis_compare_side *other,
                           const char *of_class)
 {
-    return !side->c->only_elastic &&
-           has_more_unserved(side, other, undelivered_share, of_class,
+    return has_more_unserved(side, other, undelivered_share, of_class,
                              analysis_metric_row_find("loss_ratio")->negligible);
 }
 
+/* Lost packets are retransmitted, and make a download slower rather than faster. */
+static bool includes_retransmissions(const analysis_comparison *c, const analysis_compared *m)
+{
+    return c->only_elastic &&
+           g_regex_match_simple("^((small_)?download|slowest_nodes_rate|goodput)", m->name, 0, 0);
+}
+
 static bool serves_less(const analysis_compare_side *side, const analysis_compare_side *other,
-                        const char *of_class)
+                        const analysis_compared *m, const char *of_class)
 {
     /* Every run ends with some downloads in progress. */
     static const double FEW_DOWNLOADS = 0.01;
-    return delivers_less(side, other, of_class) ||
+    return (!includes_retransmissions(side->c, m) && delivers_less(side, other, of_class)) ||
            has_more_unserved(side, other, unfinished_share, of_class, FEW_DOWNLOADS) ||
            has_more_unserved(side, other, never_served_count, of_class,
                              analysis_metric_row_find("never_served_nodes")->negligible);
@@ -108,8 +116,8 @@ static bool breaks_service_rule(const analysis_comparison *c, const analysis_com
     if (winner == 0 && m->row->role == ANALYSIS_COST)
         return false;
     const analysis_compare_side side = {c, winner}, other = {c, loser};
-    return serves_less(&side, &other, "") ||
-           (m->row->of_class && serves_less(&side, &other, strchr(m->name, '@')));
+    return serves_less(&side, &other, m, "") ||
+           (m->row->of_class && serves_less(&side, &other, m, strchr(m->name, '@')));
 }
 
 /* Why the means do not show which of the true values is the better one; or NULL. */

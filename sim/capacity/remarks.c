@@ -233,13 +233,13 @@ static const char *recovery_text(const capacity_policy *p, const capacity_recove
 }
 
 /* "2 anchors, the crash of madrid leaves the busiest anchor at 107 % and a lasting loss of 3.1 %.
- * The outage, which does not count, lasts 5 s, and the requirements hold again after 12 min." For a
- * crash that the network withstands, the answer itself gives the load. */
+ * The outage, which does not count, lasts 5 s, and the requirements hold again after 12 min." The
+ * load is left out if the answer itself gives it. */
 static const char *aftermath_text(const capacity_question *q, const capacity_policy *p,
                                   const capacity_try *t)
 {
     const capacity_recovery *r = t->recovery;
-    const double load = t->stated.holds ? NAN : capacity_mean(t, "busiest_load");
+    const double load = t == capacity_quoted(q, p) ? NAN : capacity_mean(t, "busiest_load");
     const bool outage_counts = capacity_n_lasting(p->requirements) < p->requirements->len;
     const char *outage = t->run_ids->len == 1
         ? analysis_print("%s, and", rounded_time_text(r->outage_s))

@@ -23,11 +23,13 @@ const char *capacity_bias_text(const capacity_question *q, const capacity_policy
     return note ? analysis_note_text(note) : NULL;
 }
 
-/* A plan chooses and enlarges its samples itself, and its answer names the bottleneck. */
-static bool is_covered_by_answer(const analysis_note *note)
+/* A plan chooses and enlarges its samples itself, and its answer names the bottleneck. It also puts
+ * its crash in the warm-up, so as to measure the lasting loss. */
+static bool is_covered_by_answer(const capacity_try *t, const analysis_note *note)
 {
     static const char *const ids[] = {"sample", "sample-too-small", "overloaded-link", NULL};
-    return g_strv_contains(ids, note->kind->id);
+    return g_strv_contains(ids, note->kind->id) ||
+           (t->recovery && g_str_equal(note->kind->id, "failure-in-warm-up"));
 }
 
 static void add_note_of_runs(GPtrArray *notes, const analysis_note *note, const char *policy)
@@ -42,7 +44,7 @@ static void add_search_notes(GPtrArray *notes, const capacity_question *q, const
     const capacity_try *t = capacity_limit(q, p);
     const capacity_network *n = t->network;
     ANALYSIS_EACH(const analysis_note, note, t->notes)
-        if (!is_covered_by_answer(note))
+        if (!is_covered_by_answer(t, note))
             add_note_of_runs(notes, note, p->name);
     const analysis_note *bias_beyond = bias_of_try(capacity_deciding(q, p));
     if (bias_beyond)

@@ -69,6 +69,16 @@ Test(analysis_compare_rules, more_loss_wins_nothing)
     cr_expect(meets(c, "moves_per_mn_hour<200 % baseline"));
 }
 
+Test(analysis_compare_rules, skewed_differences_do_not_hide_more_loss)
+{
+    for (int i = 0; i < PAIRS; i++) {
+        put(wobbled_run((made){.loss = 0.01, .delay = 0.4}, "a", i, 0));
+        put(wobbled_run((made){.loss = i == 0 ? 0.2 : 0.9, .delay = 0.1}, "b", i, 3));
+    }
+    g_autoptr(analysis_comparison) c = compare();
+    expect_rule(c, "delay_p99", ANALYSIS_RULE_SERVICE, 0);
+}
+
 Test(analysis_compare_rules, a_baseline_with_more_loss_wins_only_costs)
 {
     g_autoptr(analysis_comparison) c = compare_sides(
@@ -99,15 +109,16 @@ Test(analysis_compare_rules, queued_packets_and_unserved_nodes_are_unserved_dema
     expect_rule(blocks, "delay_p99", ANALYSIS_RULE_SERVICE, 0);
 }
 
-Test(analysis_compare_rules, elastic_traffic_is_judged_by_unfinished_downloads)
+Test(analysis_compare_rules, download_times_are_judged_by_unfinished_downloads)
 {
     const made baseline = {.traffic = "downloads", .loss = 0.01, .download = 4, .delay = 0.4};
     made other = {.traffic = "downloads", .loss = 0.03, .download = 2, .delay = 0.1};
     g_autoptr(analysis_comparison) retransmits = compare_sides(baseline, other);
     expect_rule(retransmits, "download_time_mean", ANALYSIS_NO_RULE, 1);
+    expect_rule(retransmits, "delay_p99", ANALYSIS_RULE_SERVICE, 0);
     other.stalled = 10;
     g_autoptr(analysis_comparison) stalls = compare_sides(baseline, other);
-    expect_rule(stalls, "delay_p99", ANALYSIS_RULE_SERVICE, 0);
+    expect_rule(stalls, "download_time_mean", ANALYSIS_RULE_SERVICE, 0);
 }
 
 Test(analysis_compare_rules, a_bound_can_lose_but_not_win)
