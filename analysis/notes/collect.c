@@ -80,7 +80,13 @@ static sqlite3_stmt *query_older_notes(analysis_results *results, const char *id
         " AND run_id NOT IN (SELECT run_id FROM run_note) ORDER BY run_id, rowid", ids);
 }
 
-/* Such texts often differ only in a count, so the first one stands for all of its kind. */
+static bool has_placeholders(const analysis_note_kind *kind)
+{
+    return strchr(kind->text, '{') || (kind->advice && strchr(kind->advice, '{'));
+}
+
+/* These notes have no subject or value, so an entry that quotes one shows the stored text. Such
+ * texts often differ only in a count, and the first one stands for all of its kind. */
 static void collect_older(note_collector *c, const char *ids)
 {
     g_autoptr(sqlite3_stmt) s = query_older_notes(c->results, ids);
@@ -89,7 +95,7 @@ static void collect_older(note_collector *c, const char *ids)
         const analysis_note_kind *kind = analysis_note_kind_of_older(text);
         const bool is_recognised = kind->older[0] != NULL;
         analysis_note *note = collect_note(c, s, kind->id, is_recognised ? NULL : text, NAN);
-        if (note && !note->older_text)
+        if (note && !note->older_text && has_placeholders(kind))
             note->older_text = text;
     }
 }
