@@ -38,5 +38,7 @@ static_assert(sizeof(model_path) == 16 && MODEL_N_CAUSES <= UINT8_MAX, "there ma
 /* An application packet of the node was lost at entity `where`, in a run with failures. */
 void model_downtime_lost(model_measure *m, uint32_t node, sim_id where, const sim_packet *packet,
                          unsigned cause);
+/* Attributes the node's current periods to a failure, if the evidence so far suffices. */
+void model_downtime_judge(model_measure *m, uint32_t node);
 /* Call at the end of the run, before any metrics are written. */
 void model_downtime_close(model_measure *m);

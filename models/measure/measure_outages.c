@@ -272,10 +272,13 @@ static void strand(model_measure *m, uint32_t node)
 static uint32_t failure_by_coincidence(model_measure *m, uint32_t node, const model_path *p)
 {
     node_failures *n = &m->failures->nodes[node];
-    if (p->cause == MODEL_CAUSE_NO_LINK ||
-        sim_now(m->setup.net->engine) - p->since_ns <= MODEL_HANDOVER_NS)
+    const int64_t now = sim_now(m->setup.net->engine);
+    /* A registration erases the evidence, so the period was judged just before it. */
+    if (p->cause == MODEL_CAUSE_NO_LINK || now - p->since_ns <= MODEL_HANDOVER_NS ||
+        n->registered_ns == now)
         return 0;
-    note_interruption(m, node);
+    if (p->origin != MODEL_ORIGIN_ARRIVAL)
+        note_interruption(m, node);
     const uint32_t failure = failure_of_long_period(m, node, p->since_ns);
     if (!failure && lacks_agent(m, node))
         strand(m, node);
@@ -431,7 +434,9 @@ void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *tra
     uint16_t peer = model_measure_agent_at(m, &trace->peer);
     switch (trace->kind) {
     case MIP6_TRACE_MN_REGISTERED:
+        model_downtime_judge(m, node);
         node_registered(f, n, peer);
+        n->registered_ns = trace->now_ns;
         n->master = master_of(m, peer);
         break;
     case MIP6_TRACE_MN_EXPIRED:     /* the binding has expired at the node's last agent */

@@ -10,7 +10,7 @@ enum { NODES = 6, MEASURED_S = 60 };
     "[scenario]\nduration = 80 s\nwarm-up = 20 s\n" \
     "[home-agents]\ncount = 2\nboot-window = 1 ms\n[home-agent ha0]\npreference = 9\n" \
     "[traffic]\nmodel = poisson\nnode-rate = 30 bit/s\npacket-size = 100 B\ndirection = both\n" \
-    "[mobile-nodes]\ncount = 6\nlifetime = 600 s\nstart-window = 1 s\n"
+    "[mobile-nodes]\ncount = 6\nstart-window = 1 s\n"
 #define STATIC "[mobility]\nmodel = static\n"
 #define HANG(agent, times) "[failure " agent "]\nagent = " agent "\nkind = hang\n" times
 
@@ -88,4 +88,15 @@ Test(models_downtime, optimised_traffic_needs_no_agent)
              "direction = both\n" STATIC HANG("ha0", "at = 30 s\nuntil = 35 s\n"));
     metric_is("lost_packets", 0);
     metric_is("downtime_per_node", 0);
+}
+
+/* All bindings expire during the failure of an agent that has none, which counts as its effect. */
+Test(models_downtime, a_slow_first_registration_does_not_hide_a_later_outage)
+{
+    simulate(NETWORK "lifetime = 20 s\n" STATIC
+             "[loss early]\nmessage = binding-acknowledgement\nstop = 13 s\n"
+             "[loss late]\nmessage = binding-acknowledgement\nstart = 40 s\n"
+             HANG("ha1", "at = 40 s\n"));
+    metric_is("failure_nodes_unattributed", 0);
+    metric_is("failure_outages", 2 * NODES);
 }
