@@ -289,7 +289,7 @@ static void put_load_rows(analysis_plot *p, const load_layout *l)
 /* Divides n items evenly among the fewest rows that hold `most` each. Returns the size of a row. */
 static guint even_row(guint n, guint most)
 {
-    const guint rows = (n + most - 1) / most;
+    const guint rows = MAX((n + most - 1) / most, 1);
     return (n + rows - 1) / rows;
 }
 
