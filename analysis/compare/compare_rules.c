@@ -34,8 +34,8 @@ double analysis_backlog_share(const analysis_compare_side *side, guint pair)
 typedef double unserved_measure(const analysis_compare_side *side, guint pair,
                                 const char *of_class);
 
-static double class_value(const analysis_compare_side *side, guint pair, const char *name,
-                          const char *of_class)
+static double class_run_value(const analysis_compare_side *side, guint pair, const char *name,
+                              const char *of_class)
 {
     g_autofree char *full_name = g_strconcat(name, of_class, NULL);
     return analysis_compare_run_value(side, pair, full_name);
@@ -44,19 +44,19 @@ static double class_value(const analysis_compare_side *side, guint pair, const c
 /* An unlimited queue loses nothing, however little it delivers, so queued packets count too. */
 static double undelivered_share(const analysis_compare_side *side, guint pair, const char *of_class)
 {
-    return class_value(side, pair, "loss_ratio", of_class) + analysis_backlog_share(side, pair);
+    return class_run_value(side, pair, "loss_ratio", of_class) + analysis_backlog_share(side, pair);
 }
 
 static double unfinished_share(const analysis_compare_side *side, guint pair, const char *of_class)
 {
-    const double unfinished = class_value(side, pair, "downloads_unfinished", of_class);
-    return unfinished / (unfinished + class_value(side, pair, "downloads", of_class));
+    const double unfinished = class_run_value(side, pair, "downloads_unfinished", of_class);
+    return unfinished / (unfinished + class_run_value(side, pair, "downloads", of_class));
 }
 
 static double never_served_count(const analysis_compare_side *side, guint pair,
                                  const char *of_class)
 {
-    return class_value(side, pair, "never_served_nodes", of_class);
+    return class_run_value(side, pair, "never_served_nodes", of_class);
 }
 
 /* Is the measure significantly higher on one side, by more than `negligible` and by more than
