@@ -313,7 +313,7 @@ static load_layout layout_of_points(const analysis_plot *p, const load_figure *f
     const guint most = (guint)MAX(room / (least + GAP), 1);
     l.abreast = l.at_point > most ? even_row(l.at_point, most)
                                   : l.at_point * even_row(drawn, most / l.at_point);
-    l.width = room / (int)l.abreast - GAP;
+    l.width = room / (int)MAX(l.abreast, 1) - GAP;
     l.upright = upright_length(p, &l);
     const bool is_one_row = columns_in_row(p, &l, 0) == l.n && f->has_period[0] != f->has_period[1];
     l.height = analysis_plot_usual_height(p, is_one_row ? ONE_ROW : SEVERAL_ROWS);
