@@ -38,10 +38,10 @@ step_readme() { tests/readme.sh "$program" README.md; }
 
 echo 'building the tests'
 mk check-programs WITHOUT_CRITERION=$without_criterion || { echo '0 passed, 1 failed, 0 skipped'; exit 1; }
-# These use the processor time that the unit and scenario tests leave while they wait.
+# These run beside the others, and use the processors while unit and scenario tests wait.
 beside=(diagrams theory regress readme)
 for name in "${beside[@]}"; do
-    start "$name" 19
+    start "$name"
 done
 for name in unit conformance scenarios "${beside[@]}"; do
     finish "$name"
