@@ -112,8 +112,8 @@ static void put_failure(const analysis_agent_story *story, GString *out)
                            failed_words(f->kind));
     if (isfinite(f->outage_s))
         g_string_append_printf(s, " Outages were measured per direction at %" G_GINT64_FORMAT
-                               " node%s: %s on average%s.", f->interrupted,
-                               f->interrupted == 1 ? "" : "s",
+                               " node%s: %s%s on average%s.", f->interrupted,
+                               f->interrupted == 1 ? "" : "s", f->is_lower_bound ? "at least " : "",
                                analysis_format_seconds(f->outage_s), f->unfinished == 0 ? ""
                                : analysis_print(", with %" G_GINT64_FORMAT " unfinished "
                                                 "(Kaplan-Meier estimate for a node that stays)",
