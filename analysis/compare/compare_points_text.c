@@ -160,6 +160,14 @@ static void put_points_table(const analysis_text_page *p, const GPtrArray *point
     }
 }
 
+static bool has_untested_point(const GPtrArray *points)
+{
+    ANALYSIS_EACH(const analysis_point, point, points)
+        if (point->c->pairs->len == 1)
+            return true;
+    return false;
+}
+
 void analysis_points_text(const GPtrArray *points, const char *x, const analysis_style *style,
                           GString *out)
 {
@@ -176,4 +184,6 @@ void analysis_points_text(const GPtrArray *points, const char *x, const analysis
     ANALYSIS_EACH(const analysis_point, point, points)
         g_ptr_array_add(comparisons, point->c);
     analysis_put_table_legend(&p, comparisons, start);
+    if (has_untested_point(points))
+        g_string_append(out, "Points with one replication are not tested (try -r 20)\n");
 }
