@@ -47,5 +47,5 @@ const char *model_world_name(const model_world *world, const mip6_addr *address)
 /* The run's fingerprint, 32 hexadecimal digits and a NUL. */
 void model_world_fingerprint(const model_world *world, char out[33]);
 
-/* Appends the sim_note of a run that has ended. They include those of model_check. */
+/* Appends the sim_note of a run that has ended. */
 void model_world_notes(const model_world *world, GArray *notes);

@@ -183,13 +183,6 @@ follow() {
     printf '[policy]\nname = hybrid\nprofile = tuned\n'
 }
 
-# noted TEXT: the runs have a note with it.
-noted() {
-    nonempty "$1" || return 1
-    [ "$(sql "select count(*) > 0 from note where instr(text, '$1')")" = 1 ] ||
-        { echo "no note '$1', but:"; sql 'select text from note'; return 1; }
-}
-
 # stored_note ID [DB], no_stored_note ID [DB]: some run has recorded the note, or none has.
 note_rows() { sql "select count(*) from run_note where id = '$1'" "${2:-}"; }
 stored_note() {
