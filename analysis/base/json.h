@@ -12,7 +12,7 @@
 #include <glib.h>
 #include <stdbool.h>
 
-#include "analysis/base/stats.h"
+#include "analysis/stats/stats.h"
 
 /* Begin an object '{' or an array '['. */
 void analysis_json_open(GString *out, const char *name, char bracket);

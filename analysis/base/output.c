@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "analysis/base/files.h"
-#include "analysis/base/results.h"
+#include "analysis/results/results.h"
 
 #define MARK "Written by mip6sim, which replaces this file unless it is edited: "
 

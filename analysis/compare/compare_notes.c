@@ -3,9 +3,9 @@
 
 #include <math.h>
 
-#include "analysis/base/choice.h"
 #include "analysis/compare/compare_private.h"
 #include "analysis/notes/collect.h"
+#include "analysis/results/choice.h"
 
 void analysis_compare_note(analysis_comparison *c, const char *id, const char *subject,
                            double value)

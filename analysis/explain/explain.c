@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "analysis/base/clock.h"
-#include "analysis/base/scale_label.h"
+#include "analysis/results/clock.h"
+#include "analysis/results/scale_label.h"
 
 bool analysis_explains(analysis_results *r, int64_t run_id)
 {

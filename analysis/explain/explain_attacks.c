@@ -5,9 +5,9 @@
 
 #include <math.h>
 
-#include "analysis/base/attacks.h"
-#include "analysis/base/clock.h"
 #include "analysis/base/format.h"
+#include "analysis/results/attacks.h"
+#include "analysis/results/clock.h"
 
 bool analysis_has_false_load(analysis_results *r, int64_t run_id, const char *agent,
                              analysis_period period)

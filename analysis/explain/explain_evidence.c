@@ -5,9 +5,9 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/overload.h"
 #include "analysis/base/quantity.h"
-#include "analysis/base/samples.h"
+#include "analysis/load/overload.h"
+#include "analysis/load/samples.h"
 
 typedef struct threat {
     bool floods;                /* the threat's kind ends in `-flood` */

@@ -6,8 +6,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/agent_limit.h"
 #include "analysis/base/format.h"
+#include "analysis/results/agent_limit.h"
 
 /* In a planned handback, both agents are master until an advertisement crosses the link. */
 static const double HANDBACK_S = 0.1;

@@ -5,7 +5,7 @@
 #include <math.h>
 
 #include "analysis/base/json.h"
-#include "analysis/base/losses.h"
+#include "analysis/results/losses.h"
 
 static void put_service(const analysis_node_story *story, guint i, GString *out)
 {

@@ -1,9 +1,9 @@
 /* Relates the interval that is explained for an agent to the whole run. See explain.h.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "analysis/base/clock.h"
 #include "analysis/base/format.h"
 #include "analysis/explain/explain_private.h"
+#include "analysis/results/clock.h"
 
 /* Append "ha0 was overloaded from 14 s to 60 s.", with the longest periods in order of time. */
 static void add_overloads(analysis_results *r, int64_t run_id, const analysis_agent_story *story,

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "analysis/figures/plot_draw.h"
+#include "analysis/plot/plot_draw.h"
 
 /* The lines have two greys, because gnuplot gives arrows of one colour the same dashes. */
 #define ANALYSIS_FAILURE_START "lw 1.2 dt 1 lc rgb '#777777'"

@@ -4,8 +4,8 @@
 
 #pragma once
 
-#include "analysis/base/distribution.h"
-#include "analysis/figures/plot_draw.h"
+#include "analysis/load/distribution.h"
+#include "analysis/plot/plot_draw.h"
 
 /* A group of runs. It has a panel for each period. */
 typedef struct load_column {

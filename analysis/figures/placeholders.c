@@ -3,8 +3,8 @@
 #include "analysis/figures/placeholders.h"
 
 #include "analysis/base/format.h"
-#include "analysis/figures/node_service.h"
 #include "analysis/figures/unserved.h"
+#include "analysis/load/node_service.h"
 
 void analysis_plot_placeholder(analysis_plot *p, const char *name, const char *columns)
 {

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "analysis/figures/plot_draw.h"
+#include "analysis/plot/plot_draw.h"
 
 /* Appends a block without values. */
 void analysis_plot_placeholder(analysis_plot *plot, const char *name, const char *columns);

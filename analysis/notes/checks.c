@@ -2,9 +2,9 @@
 
 #include "analysis/notes/checks.h"
 
-#include "analysis/base/bottlenecks.h"
-#include "analysis/base/idle_failure.h"
-#include "analysis/base/transient.h"
+#include "analysis/accuracy/idle_failure.h"
+#include "analysis/accuracy/transient.h"
+#include "analysis/load/bottlenecks.h"
 
 /* SQL: a setting and a metric of the row `run`. */
 #define SETTING(KEY) "(SELECT value FROM run_param WHERE run_id = run.run_id AND key = " KEY ")"

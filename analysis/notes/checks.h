@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "analysis/base/results.h"
+#include "analysis/results/results.h"
 
 typedef struct analysis_check {
     const char *id;

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
-#include "analysis/base/programs.h"
 #include "analysis/notes/checks.h"
+#include "analysis/results/programs.h"
 
 /* Strings are interned, so their pointers can be compared. */
 typedef struct noted_run {

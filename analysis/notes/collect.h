@@ -2,8 +2,8 @@
 
 #pragma once
 
-#include "analysis/base/results.h"
 #include "analysis/notes/notes.h"
+#include "analysis/results/results.h"
 
 /* Returns the notes that these runs have recorded, followed by those that checks.c derives from
  * their results. `ids` is a list such as "1, 2", or a query for one. */

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
-#include "analysis/base/metrics.h"
+#include "analysis/results/metrics.h"
 
 static void free_note(void *data)
 {

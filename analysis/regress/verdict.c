@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "analysis/base/omitted.h"
+#include "analysis/accuracy/omitted.h"
 
 /* With fewer paired replications, a test could not find even a large change. */
 enum { FEWEST_PAIRS = 8 };

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "analysis/figures/plot.h"
+#include "analysis/plot/plot.h"
 
 /* Returns the HTML page for these runs; free it with g_free. left_out is a text that says which
  * runs were not chosen, or NULL. On failure, as when a figure cannot be drawn (plot.h), returns

@@ -6,7 +6,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/key_title.h"
+#include "analysis/results/key_title.h"
 
 /* ---- reading -------------------------------------------------------------------------------- */
 

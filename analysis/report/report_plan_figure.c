@@ -3,10 +3,10 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/key_title.h"
 #include "analysis/base/quantity.h"
-#include "analysis/figures/plot_draw.h"
+#include "analysis/plot/plot_draw.h"
 #include "analysis/report/report_plan.h"
+#include "analysis/results/key_title.h"
 
 typedef struct plan_chart {
     GArray *points;             /* analysis_plan_point */

@@ -4,10 +4,10 @@
 
 #include <string.h>
 
-#include "analysis/base/defaults.h"
-#include "analysis/base/setting.h"
-#include "analysis/base/versions.h"
 #include "analysis/report/report_html.h"
+#include "analysis/results/defaults.h"
+#include "analysis/results/setting.h"
+#include "analysis/results/versions.h"
 
 /* Keys that do not shape the results, or that report_scenario.c and report_methods.c describe in
  * full. A key that is missing here is merely stated twice. */

@@ -5,12 +5,12 @@
 #include <gio/gio.h>
 #include <string.h>
 
-#include "analysis/base/clock.h"
+#include "analysis/results/clock.h"
 #include "analysis/explain/explain.h"
 #include "analysis/base/files.h"
 #include "analysis/base/format.h"
 #include "analysis/base/json.h"
-#include "analysis/figures/plot_draw.h"
+#include "analysis/plot/plot_draw.h"
 #include "analysis/report/report_html.h"
 #include "texts.h"                  /* watch_html, watch_css, watch_js: contents of the files */
 

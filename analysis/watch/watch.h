@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "analysis/base/results.h"
+#include "analysis/results/results.h"
 
 enum { ANALYSIS_WATCH_MOST_NODES = 20000 };
 #define ANALYSIS_WATCH_FEWER \

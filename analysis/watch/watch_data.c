@@ -5,17 +5,17 @@
 
 #include <math.h>
 
-#include "analysis/base/agent_limit.h"
-#include "analysis/base/attacks.h"
-#include "analysis/base/bottlenecks.h"
-#include "analysis/base/decisions.h"
+#include "analysis/results/agent_limit.h"
+#include "analysis/results/attacks.h"
+#include "analysis/load/bottlenecks.h"
+#include "analysis/load/decisions.h"
 #include "analysis/base/format.h"
 #include "analysis/explain/explain.h"
 #include "analysis/base/json.h"
-#include "analysis/base/losses.h"
-#include "analysis/figures/plot_draw.h"
+#include "analysis/results/losses.h"
+#include "analysis/plot/plot_draw.h"
 #include "analysis/figures/unserved.h"
-#include "analysis/base/samples.h"
+#include "analysis/load/samples.h"
 
 #define OF_CLASS(metric) \
     "(SELECT value FROM metric WHERE run_id = c.run_id AND name = '" metric "@' || class)"

@@ -2,13 +2,13 @@
  * and `mip6sim plot FILE.db --figure signalling` draws it.
  *
  * To use it, copy this file to analysis/figures/ and
- * add `X(signalling)` to `FIGURES` in `analysis/figures/plot.c`.
+ * add `X(signalling)` to `FIGURES` in `analysis/plot/plot.c`.
  *
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include <math.h>
 
-#include "analysis/figures/plot_draw.h"
+#include "analysis/plot/plot_draw.h"
 
 static void draw(analysis_plot *p)
 {

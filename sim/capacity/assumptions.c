@@ -5,8 +5,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/fluid_label.h"
 #include "analysis/base/format.h"
+#include "analysis/results/fluid_label.h"
 #include "sim/capacity/answer.h"
 #include "sim/capacity/health.h"
 #include "sim/capacity/ranking.h"

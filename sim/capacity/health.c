@@ -5,7 +5,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/omitted.h"
+#include "analysis/accuracy/omitted.h"
 #include "analysis/notes/collect.h"
 #include "sim/capacity/values.h"
 

@@ -4,7 +4,7 @@
 
 #include <math.h>
 
-#include "analysis/base/failure_loss.h"
+#include "analysis/accuracy/failure_loss.h"
 #include "sim/capacity/health.h"
 #include "sim/capacity/values.h"
 

@@ -4,9 +4,9 @@
 
 #include <unistd.h>
 
-#include "analysis/base/choice.h"
-#include "analysis/base/key_title.h"
 #include "analysis/notes/print.h"
+#include "analysis/results/choice.h"
+#include "analysis/results/key_title.h"
 
 analysis_style sim_comparison_style(bool details)
 {

@@ -2,8 +2,8 @@
 
 #pragma once
 
-#include "analysis/base/results.h"
-#include "analysis/base/stats.h"
+#include "analysis/results/results.h"
+#include "analysis/stats/stats.h"
 
 typedef struct sim_text_table sim_text_table;
 

@@ -6,7 +6,7 @@
 
 #include "analysis/base/each.h"
 #include "analysis/base/format.h"
-#include "analysis/base/metrics.h"
+#include "analysis/results/metrics.h"
 #include "sim/common/say.h"
 #include "sim/fit/series_advice.h"
 #include "sim/fit/titles.h"

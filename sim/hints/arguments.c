@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "analysis/figures/plot.h"
+#include "analysis/plot/plot.h"
 #include "mip6.h"
 #include "models/measure/metric.h"
 #include "sim/common/say.h"

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
-#include "analysis/base/losses.h"
-#include "analysis/figures/plot.h"
 #include "analysis/notes/catalogue.h"
+#include "analysis/plot/plot.h"
+#include "analysis/results/losses.h"
 #include "models/config/config.h"
 #include "models/measure/metric.h"
 #include "sim/common/say.h"

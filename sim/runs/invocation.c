@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "analysis/base/programs.h"
+#include "analysis/results/programs.h"
 #include "analysis/notes/collect.h"
 #include "models/config/config.h"
 #include "sim/common/code_version.h"

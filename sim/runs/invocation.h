@@ -11,7 +11,7 @@
 
 #pragma once
 
-#include "analysis/base/results.h"
+#include "analysis/results/results.h"
 #include "sim/record/record.h"
 #include "sim/runs/batch.h"
 

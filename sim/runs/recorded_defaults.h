@@ -2,7 +2,7 @@
 
 #pragma once
 
-#include "analysis/base/results.h"
+#include "analysis/results/results.h"
 
 /* The value that the run would have recorded for "section.key" if its scenario had not set that
  * key. It may depend on the run's policy, profile or model, or be the value of another key. NULL if

@@ -10,7 +10,7 @@
 #include <glib.h>
 #include <stdbool.h>
 
-#include "analysis/base/results.h"
+#include "analysis/results/results.h"
 
 typedef struct sim_shards {
     char *folder;               /* "OUT.shards" */

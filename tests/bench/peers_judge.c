@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "analysis/base/stats.h"
+#include "analysis/stats/stats.h"
 
 typedef enum kind { COST, RATE, EQUAL, FACT } kind;
 

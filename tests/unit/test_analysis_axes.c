@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <math.h>
 
-#include "analysis/figures/plot_draw.h"
+#include "analysis/plot/plot_draw.h"
 
 /* The number of labelled tics within the range of a logarithmic axis. */
 static int count_log_labels(double low, double high, int pixels)

@@ -5,9 +5,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "analysis/base/choice.h"
-#include "analysis/base/versions.h"
-#include "analysis/figures/plot.h"
+#include "analysis/plot/plot.h"
+#include "analysis/results/choice.h"
+#include "analysis/results/versions.h"
 #include "compare_runs.h"
 #include "effort.h"
 #include "scratch.h"

@@ -4,7 +4,7 @@
 #include <criterion/criterion.h>
 #include <math.h>
 
-#include "analysis/base/clock.h"
+#include "analysis/results/clock.h"
 
 enum { MINUTE = 60, HOUR = 3600 };
 

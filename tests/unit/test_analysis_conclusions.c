@@ -5,9 +5,9 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/summary.h"
-#include "analysis/figures/plot.h"
+#include "analysis/plot/plot.h"
 #include "analysis/report/report.h"
+#include "analysis/summary/summary.h"
 #include "scratch.h"
 #include "sim/record/record.h"
 

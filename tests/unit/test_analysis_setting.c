@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "analysis/base/setting.h"
+#include "analysis/results/setting.h"
 #include "models/config/groups.h"
 
 Test(analysis_setting, words_follow_all_quantities)

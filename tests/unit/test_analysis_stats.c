@@ -11,8 +11,8 @@
 #include <gsl/gsl_rng.h>
 #include <math.h>
 
-#include "analysis/base/mser.h"
-#include "analysis/base/stats.h"
+#include "analysis/stats/mser.h"
+#include "analysis/stats/stats.h"
 #include "effort.h"
 
 static const double drug_1[] = {0.7, -1.6, -0.2, -1.2, -0.1, 3.4, 3.7, 0.8, 0.0, 2.0};

@@ -9,8 +9,8 @@
 
 #include <sqlite3.h>
 
-#include "analysis/base/losses.h"
-#include "analysis/compare/summary.h"
+#include "analysis/results/losses.h"
+#include "analysis/summary/summary.h"
 #include "models/base/net.h"
 #include "scratch.h"
 #include "sim/record/record.h"

@@ -4,7 +4,7 @@
 
 #include <gsl/gsl_rng.h>
 
-#include "analysis/base/stats.h"
+#include "analysis/stats/stats.h"
 #include "tests/validation/validation.h"
 
 enum { SAMPLES = 2000, RUNS = 20, FEW = 8 };

@@ -4,8 +4,8 @@
 
 #include <math.h>
 
-#include "analysis/base/clock.h"
 #include "analysis/base/format.h"
+#include "analysis/results/clock.h"
 #include "sim/cli/cli.h"
 
 void sim_put_cell(GString *out, int width, const char *format, ...)

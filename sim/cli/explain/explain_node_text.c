@@ -6,10 +6,10 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/clock.h"
 #include "analysis/base/format.h"
-#include "analysis/base/losses.h"
-#include "analysis/base/metrics.h"
+#include "analysis/results/clock.h"
+#include "analysis/results/losses.h"
+#include "analysis/results/metrics.h"
 #include "sim/cli/cli.h"
 #include "sim/cli/explain/explain_columns.h"
 

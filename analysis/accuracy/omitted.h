@@ -1,0 +1,51 @@
+/* Survivorship bias. Some metrics describe only the cases that ended well: delivered packets,
+ * completed handshakes, outages that ended. A policy under which the bad cases never end then looks
+ * better than it is. This module knows what each metric omits, for all tables and verdicts.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/accuracy/censoring.h"
+#include "analysis/results/metrics.h"
+#include "analysis/results/results.h"
+
+/* The metrics of one policy. `mean` returns NAN if no run has a value of the metric. */
+typedef struct analysis_means {
+    double (*mean)(const void *of, const char *name);
+    const void *of;
+} analysis_means;
+
+/* How far the mean of a metric can be trusted. Every table takes its marks from here. */
+typedef struct analysis_accuracy {
+    /* Many cases were still in progress when the runs ended. Cases that ended because their nodes
+     * left count only if the longest cases are among them. */
+    bool censored;
+    bool lower_bound;           /* the value is likely too low, for this or another reason */
+} analysis_accuracy;
+
+/* run_ids is a list such as "1, 2, 5", and `means` gives the means of metrics over those runs. */
+analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *run_ids,
+                                       const analysis_metric_row *row, const analysis_means *means);
+/* Like analysis_accuracy_of, with the means that the results file has. */
+analysis_accuracy analysis_runs_accuracy(analysis_results *results, const analysis_runs *runs,
+                                         const analysis_metric_row *row);
+/* Returns only the member `censored` of analysis_runs_accuracy. */
+bool analysis_runs_are_censored(analysis_results *results, const analysis_runs *runs,
+                                const analysis_metric_row *row);
+/* Returns only the member `lower_bound` of analysis_runs_accuracy. */
+bool analysis_runs_understate(analysis_results *results, const analysis_runs *runs,
+                              const analysis_metric_row *row);
+
+/* Does the side with the better value omit more cases than the other? Returns a predicate such as
+ * "leaves more downloads unfinished (6.8 % against 1.9 %)", or NULL. Do not free it. */
+const char *analysis_omits_more(const analysis_metric_row *row, const analysis_means *better,
+                                const analysis_means *worse);
+
+/* A run without any outage records 0 as the duration of outages. Averaged with runs that had
+ * outages, that 0 would shorten the mean. Returns an SQL condition on `metric m` that selects these
+ * values among the runs "1, 2, 5". If none of the runs had an outage, their 0 is kept, unless the
+ * failed agents served no node, so that no outage could occur. g_free. */
+char *analysis_eventless_sql(const char *run_ids);
+
+/* Do these functions read this metric? */
+bool analysis_counts_omitted(const char *name);

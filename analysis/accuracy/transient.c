@@ -1,0 +1,97 @@
+/* See transient.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/accuracy/transient.h"
+
+#include <math.h>
+
+/* The runs whose queues still held a backlog from the start when the warm-up ended. */
+typedef struct backlog_count {
+    guint runs, of_runs;
+    GArray *run_ids;            /* receives their int64_t identifiers; may be NULL */
+    bool has_clear_case;        /* in one of them, no burst of traffic can explain it */
+} backlog_count;
+
+typedef struct queue_range {
+    double least, mean, most;
+} queue_range;
+
+bool analysis_has_constant_conditions(analysis_results *results, int64_t run_id)
+{
+    return !analysis_any(results, "SELECT 1 FROM run_param WHERE run_id = %" G_GINT64_FORMAT
+        " AND ((key GLOB 'home-agent *.fail' OR key GLOB 'traffic*.schedule'"
+        " OR key GLOB 'failure *.kind') AND value <> ''"
+        " OR (key GLOB 'traffic*.stop' OR key GLOB 'home-agent *.join') AND value <> '0 s')",
+        run_id);
+}
+
+/* The queue over the samples from..to-1, of which there must be at least one. */
+static queue_range queue_range_of(const GArray *queue, guint from, guint to)
+{
+    queue_range q = {INFINITY, 0, 0};
+    for (guint i = from; i < to; i++) {
+        const double packets = g_array_index(queue, double, i);
+        q = (queue_range){MIN(q.least, packets), q.mean + packets / (to - from),
+                          MAX(q.most, packets)};
+    }
+    return q;
+}
+
+/* A run has a backlog from its start if its longest queue, at the end of the warm-up, is far longer
+ * than at any time in the second half of the measurement. A backlog that drains slowly lasts into
+ * that half; it shows as a queue that is longer throughout the first quarter than in the last. The
+ * sum of the queues would also fall if one agent recovers while another stays overloaded, which no
+ * warm-up excludes. */
+static void count_backlog(analysis_results *results, int64_t run_id, backlog_count *backlog)
+{
+    enum { FACTOR = 2, MARGIN_PACKETS = 10 };
+    const double warm_up_s = analysis_warm_up_s(results, run_id);
+    g_autoptr(GArray) queue = g_array_new(FALSE, FALSE, sizeof(double));
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, run_id,
+        "SELECT t_ns / 1e9, max(queue_packets) FROM ha_sample WHERE run_id = ?1"
+        " GROUP BY t_ns ORDER BY t_ns");
+    guint first = 0;            /* the first sample after the warm-up */
+    while (analysis_row(results, s)) {
+        const double packets = sqlite3_column_double(s, 1);
+        g_array_append_val(queue, packets);
+        first += sqlite3_column_double(s, 0) < warm_up_s;
+    }
+    const guint end = queue->len;
+    if (end - first < 2)
+        return;
+    const guint quarter = MAX((end - first) / 4, 1);
+    const bool has_drained = g_array_index(queue, double, first) >
+        FACTOR * queue_range_of(queue, (first + end) / 2, end).most + MARGIN_PACKETS;
+    const bool drains_slowly = queue_range_of(queue, first, first + quarter).least >
+                               queue_range_of(queue, end - quarter, end).mean + MARGIN_PACKETS;
+    backlog->runs += has_drained || drains_slowly;
+    if (backlog->run_ids && (has_drained || drains_slowly))
+        g_array_append_val(backlog->run_ids, run_id);
+    if (has_drained && first > 0 && queue_range_of(queue, first / 2, first).least > MARGIN_PACKETS)
+        backlog->has_clear_case = true;
+}
+
+/* A burst at the end of the warm-up looks like a backlog, so a few unclear cases count as none. */
+static backlog_count backlog_of(analysis_results *results, const char *ids, GArray *run_ids)
+{
+    backlog_count backlog = {.run_ids = run_ids};
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
+                                               "SELECT run_id FROM run WHERE run_id IN (%s)", ids);
+    for (; analysis_row(results, s); backlog.of_runs++)
+        if (analysis_has_constant_conditions(results, sqlite3_column_int64(s, 0)))
+            count_backlog(results, sqlite3_column_int64(s, 0), &backlog);
+    if (2 * backlog.runs < MAX(backlog.of_runs, 3) && !backlog.has_clear_case)
+        backlog.runs = 0;
+    return backlog;
+}
+
+bool analysis_has_transient(analysis_results *results, const char *ids)
+{
+    return backlog_of(results, ids, NULL).runs > 0;
+}
+
+void analysis_find_transients(analysis_results *results, const char *ids, GArray *run_ids)
+{
+    const guint before = run_ids->len;
+    if (backlog_of(results, ids, run_ids).runs == 0)
+        g_array_set_size(run_ids, before);
+}

@@ -1,0 +1,16 @@
+/* Notices a warm-up that is too short: the queues that formed at the start of a run were still
+ * draining when the measurement began. A policy then looks worse than it is in the steady state.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/results/results.h"
+
+/* False if the run has a failure, a new agent or falling demand. These also empty queues, which a
+ * longer warm-up would only hide. */
+bool analysis_has_constant_conditions(analysis_results *results, int64_t run_id);
+
+/* Does the transient affect these replications ("1, 2") of one policy and sweep point? */
+bool analysis_has_transient(analysis_results *results, const char *ids);
+/* Appends the int64_t identifiers of the replications that it affects to `run_ids`. */
+void analysis_find_transients(analysis_results *results, const char *ids, GArray *run_ids);

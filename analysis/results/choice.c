@@ -1,0 +1,644 @@
+/* See choice.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/results/choice.h"
+
+#include <string.h>
+
+#include "analysis/results/programs.h"
+#include "analysis/results/versions.h"
+
+/* How a setup differs from a chosen one. All texts are interned. */
+typedef struct difference {
+    const char *subject;        /* a key, or the header of a section that only one setup has */
+    const char *value, *chosen; /* of the key; NULL if a setup lacks it, "" for a section */
+    const char *id;             /* equal for differences that are alike except for `value` */
+} difference;
+
+/* What runs of one configuration, policy and code version share. */
+typedef struct setup {
+    const char *scenario, *policy, *code;
+    /* Keys of the scenario, sorted, and their values, without those of ANALYSIS_OF_ONE_RUN;
+     * borrowed. */
+    GPtrArray *keys, *values;
+    GPtrArray *swept;           /* keys that may differ within a set of runs that belong together */
+    const char *hash;           /* of `keys` and `values` */
+    const char *why;            /* why all its runs are left out, as in `candidate`; or NULL */
+    GArray *differences;        /* difference; empty unless differences are the reason in `why` */
+    bool whole;                 /* has a complete run */
+    bool seen, fits;            /* seen: in a set that was tried; fits: in the chosen set */
+} setup;
+
+typedef struct candidate {
+    int64_t id;
+    setup *of;
+    const char *status, *fingerprint;
+    const char *replication;    /* ANALYSIS_REPLICATION */
+    /* Why the run is left out; "": users are not told; NULL: it is kept. If its setup has
+     * differences, this is the id of one of them. */
+    const char *why;
+} candidate;
+
+typedef struct chooser {
+    analysis_results *r;
+    const analysis_choice_options *o;
+    GPtrArray *setups, *runs;   /* elements: setup; candidate, in order of run id */
+} chooser;
+
+/* ---- reading -------------------------------------------------------------------------------- */
+
+static void setup_free(gpointer p)
+{
+    setup *s = p;
+    g_ptr_array_unref(s->keys);
+    g_ptr_array_unref(s->values);
+    g_ptr_array_unref(s->swept);
+    g_array_unref(s->differences);
+    g_free(s);
+}
+
+static void setup_read_keys(setup *s, analysis_results *r, int64_t run_id)
+{
+    g_autoptr(GChecksum) hash = g_checksum_new(G_CHECKSUM_MD5);
+    g_autoptr(sqlite3_stmt) params = analysis_query(r, run_id,
+        "SELECT key, value FROM run_param WHERE run_id = ?1 AND NOT " ANALYSIS_OF_ONE_RUN
+        " ORDER BY key");
+    while (analysis_row(r, params)) {
+        const char *key = analysis_column(params, 0), *value = analysis_column(params, 1);
+        g_ptr_array_add(s->keys, (gpointer)key);
+        g_ptr_array_add(s->values, (gpointer)value);
+        g_checksum_update(hash, (const guchar *)key, (gssize)strlen(key) + 1);
+        g_checksum_update(hash, (const guchar *)value, (gssize)strlen(value) + 1);
+    }
+    s->hash = g_intern_string(g_checksum_get_string(hash));
+}
+
+static setup *setup_new(chooser *c, sqlite3_stmt *run)
+{
+    setup *s = g_new0(setup, 1);
+    *s = (setup){.scenario = analysis_column(run, 1), .policy = analysis_column(run, 2),
+                 .code = analysis_column(run, 3), .keys = g_ptr_array_new(),
+                 .values = g_ptr_array_new(), .swept = g_ptr_array_new(),
+                 .differences = g_array_new(FALSE, FALSE, sizeof(difference))};
+    setup_read_keys(s, c->r, sqlite3_column_int64(run, 0));
+    if (c->o->varied)
+        g_ptr_array_add(s->swept, (gpointer)g_intern_string(c->o->varied));
+    g_ptr_array_add(c->setups, s);
+    return s;
+}
+
+static void setup_read_swept(setup *s, analysis_results *r, int64_t run_id)
+{
+    g_autoptr(sqlite3_stmt) point = analysis_query(r, run_id,
+        "SELECT key FROM sweep_point WHERE run_id = ?1");
+    while (analysis_row(r, point)) {
+        const char *key = analysis_column(point, 0);
+        if (!g_ptr_array_find(s->swept, key, NULL))
+            g_ptr_array_add(s->swept, (gpointer)key);
+    }
+}
+
+bool analysis_is_among(const GArray *run_ids, int64_t id)
+{
+    guint i = 0;
+    while (run_ids && i < run_ids->len && g_array_index(run_ids, int64_t, i) != id)
+        i++;
+    return !run_ids || i < run_ids->len;
+}
+
+static bool is_whole(const candidate *x)
+{
+    return strcmp(x->status, "complete") == 0;
+}
+
+static void chooser_read(chooser *c)
+{
+    g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_autoptr(sqlite3_stmt) s = analysis_query(c->r, 0,
+        "SELECT run_id, scenario, policy, code_version, config_sha256, status,"
+        " coalesce(fingerprint, ''), " ANALYSIS_REPLICATION " FROM run ORDER BY run_id");
+    while (analysis_row(c->r, s)) {
+        int64_t id = sqlite3_column_int64(s, 0);
+        if (!analysis_is_among(c->o->among, id))
+            continue;
+        char *config = g_strdup_printf("%s\n%s\n%s\n%s", sqlite3_column_text(s, 1),
+                                       sqlite3_column_text(s, 2), sqlite3_column_text(s, 3),
+                                       sqlite3_column_text(s, 4));
+        setup *of = g_hash_table_lookup(known, config);
+        of = of ? of : setup_new(c, s);
+        g_hash_table_replace(known, config, of);
+        setup_read_swept(of, c->r, id);
+        candidate *x = g_new0(candidate, 1);
+        *x = (candidate){.id = id, .of = of, .status = analysis_column(s, 5),
+                         .fingerprint = analysis_column(s, 6),
+                         .replication = analysis_column(s, 7)};
+        of->whole = of->whole || is_whole(x);
+        g_ptr_array_add(c->runs, x);
+    }
+}
+
+/* ---- what belongs together ------------------------------------------------------------------ */
+
+static const char *setup_value(const setup *s, const char *key)
+{
+    guint at;
+    return g_ptr_array_find(s->keys, key, &at) ? s->values->pdata[at] : NULL;
+}
+
+static bool same_group(const char *a, const char *b)
+{
+    size_t n = (size_t)(analysis_key_name(a) - a);
+    return strncmp(a, b, n + 1) == 0 && analysis_key_name(b) == b + n;
+}
+
+/* Does a sweep or `plot --parameter` vary this key? group: also true if another key of its group is
+ * varied, such as `model`. */
+static bool setup_varies(const setup *s, const char *key, bool group)
+{
+    for (guint i = 0; i < s->swept->len; i++) {
+        const char *swept = s->swept->pdata[i];
+        if (analysis_is_swept(swept, setup_value(s, swept), key, setup_value(s, key)) ||
+            (group && same_group(swept, key)))
+            return true;
+    }
+    return false;
+}
+
+/* The first keys, up to `most`, that differ although no sweep varies them. of_world: ignore
+ * [policy] and [system]. */
+static GPtrArray *differing_keys(const setup *a, const setup *b, bool of_world, guint most)
+{
+    GPtrArray *keys = g_ptr_array_new();
+    for (guint i = 0, k = 0; keys->len < most && (i < a->keys->len || k < b->keys->len);) {
+        const char *x = i < a->keys->len ? a->keys->pdata[i] : NULL;
+        const char *y = k < b->keys->len ? b->keys->pdata[k] : NULL;
+        int order = x == y ? 0 : !x ? 1 : !y ? -1 : strcmp(x, y);
+        const char *key = order <= 0 ? x : y;
+        bool same = order == 0 && a->values->pdata[i] == b->values->pdata[k];
+        i += order <= 0;
+        k += order >= 0;
+        if (same || (of_world && analysis_is_policy_key(key)))
+            continue;
+        /* A setup may lack a key because a sweep varies the `model` of its group. */
+        bool varied = order == 0 ? setup_varies(a, key, false) && setup_varies(b, key, false)
+                                 : setup_varies(a, key, true) || setup_varies(b, key, true);
+        if (!varied)
+            g_ptr_array_add(keys, (gpointer)key);
+    }
+    return keys;
+}
+
+static bool setups_alike(const setup *a, const setup *b)
+{
+    if (a->code != b->code || a->scenario != b->scenario)
+        return false;
+    g_autoptr(GPtrArray) keys = differing_keys(a, b, true, 1);
+    return keys->len == 0;
+}
+
+/* Setups that differ from `first` by policy and sweep alone. A run may be a point of two sweeps, so
+ * each setup must also fit the one added before. */
+static GPtrArray *setups_around(const chooser *c, setup *first)
+{
+    GPtrArray *set = g_ptr_array_new();
+    g_ptr_array_add(set, first);
+    first->seen = true;
+    for (guint i = c->setups->len; i-- > 0;) {
+        setup *s = c->setups->pdata[i];
+        const setup *last = set->pdata[set->len - 1];
+        if (s == first || !setups_alike(first, s) || !setups_alike(last, s))
+            continue;
+        s->seen = true;
+        g_ptr_array_add(set, s);
+    }
+    return set;
+}
+
+/* Policies with a complete run. */
+static guint count_policies(const GPtrArray *set)
+{
+    g_autoptr(GHashTable) all = g_hash_table_new(NULL, NULL);
+    ANALYSIS_EACH(const setup, s, set)
+        if (s->whole)
+            g_hash_table_add(all, (gpointer)s->policy);
+    return g_hash_table_size(all);
+}
+
+/* Does each of these policies have a complete run? */
+static bool has_policies(const GPtrArray *set, const char *const *policies)
+{
+    for (; policies && *policies; policies++) {
+        bool has = false;
+        ANALYSIS_EACH(const setup, s, set)
+            has = has || (s->whole && analysis_is_policy(s->policy, *policies));
+        if (!has)
+            return false;
+    }
+    return true;
+}
+
+/* ---- choosing ------------------------------------------------------------------------------- */
+
+static candidate *last_whole(const chooser *c)
+{
+    for (guint i = c->runs->len; i-- > 0;)
+        if (is_whole(c->runs->pdata[i]))
+            return c->runs->pdata[i];
+    return NULL;
+}
+
+/* Mark the setups of the best set by `fits`. Returns one of them. *compares: see
+ * analysis_choice. */
+static const setup *choose_set(const chooser *c, bool *compares)
+{
+    enum { OLDER = 1, ALONE, COMPARES };
+    const candidate *last = last_whole(c);
+    const setup *best = last->of;
+    g_autoptr(GPtrArray) chosen = NULL;
+    guint most = 0;
+    for (guint i = c->runs->len; i-- > 0 && most < COMPARES;) {
+        const candidate *x = c->runs->pdata[i];
+        if (x->of->seen || !is_whole(x))
+            continue;
+        g_autoptr(GPtrArray) set = setups_around(c, x->of);
+        bool has = has_policies(set, c->o->policies), now = x->of->code == last->of->code;
+        guint rank = !has ? 0 : !now ? OLDER : count_policies(set) < 2 ? ALONE : COMPARES;
+        if (chosen && rank <= most)
+            continue;
+        most = rank;
+        best = x->of;
+        g_clear_pointer(&chosen, g_ptr_array_unref);
+        chosen = g_steal_pointer(&set);
+    }
+    ANALYSIS_EACH(setup, s, chosen)
+        s->fits = true;
+    *compares = most == COMPARES;
+    return best;
+}
+
+/* Does a point of the chosen sweep have this value? Then the value is no reason to omit a run. */
+static bool is_chosen_value(const chooser *c, const char *key, const char *value)
+{
+    ANALYSIS_EACH(const setup, s, c->setups)
+        if (s->fits && setup_varies(s, key, false) && setup_value(s, key) == value)
+            return true;
+    return false;
+}
+
+static bool has_section_of(const setup *s, const char *key)
+{
+    ANALYSIS_EACH(const char, own, s->keys)
+        if (same_group(own, key))
+            return true;
+    return false;
+}
+
+static difference difference_in(const char *subject, const char *value, const char *chosen)
+{
+    g_autofree char *id = g_strjoin("\n", value ? "set" : "unset", subject, chosen, NULL);
+    return (difference){g_intern_string(subject), value, chosen, g_intern_string(id)};
+}
+
+/* The setup's difference with the id of `like`, or NULL. */
+static const difference *find_difference(const setup *s, const difference *like)
+{
+    ANALYSIS_EACH_IN(const difference, d, s->differences)
+        if (d->id == like->id)
+            return d;
+    return NULL;
+}
+
+/* The keys of a section that only one setup has are one difference. Their values would mislead,
+ * since they may well be those that the other setup has by default. */
+static void add_unmatched_key(setup *s, const setup *chosen, const char *key)
+{
+    difference d = difference_in(key, setup_value(s, key), setup_value(chosen, key));
+    if (!has_section_of(d.value ? chosen : s, key)) {
+        g_autofree char *header = g_strdup_printf("[%.*s]", (int)(analysis_key_name(key) - key),
+                                                  key);
+        d = difference_in(header, d.value ? "" : NULL, d.value ? NULL : "");
+    }
+    if (!find_difference(s, &d))
+        g_array_append_val(s->differences, d);
+}
+
+/* Record these keys as the setup's differences, first those that both setups have. */
+static void note_differences(const chooser *c, setup *s, const setup *chosen, const GPtrArray *keys)
+{
+    ANALYSIS_EACH(const char, key, keys) {
+        const difference d = difference_in(key, setup_value(s, key), setup_value(chosen, key));
+        if (d.value && d.chosen && (s->fits || !is_chosen_value(c, key, d.value)))
+            g_array_append_val(s->differences, d);
+    }
+    ANALYSIS_EACH(const char, key, keys)
+        if (!setup_value(s, key) || !setup_value(chosen, key))
+            add_unmatched_key(s, chosen, key);
+}
+
+/* NULL if the setup is kept, or if its differences are the reason. newest: last setup of each
+ * policy, which displaces earlier ones. */
+static const char *why_left_out(const chooser *c, setup *s, const setup *chosen, GHashTable *newest)
+{
+    if (s->scenario != chosen->scenario) {
+        g_autofree char *text = g_strdup_printf("scenario `%s`", s->scenario);
+        return g_intern_string(text);
+    }
+    if (s->code != chosen->code)
+        return "another version of the program";
+    const setup *last = g_hash_table_lookup(newest, s->policy);
+    const setup *other = !s->fits ? chosen : last ? last : s;
+    g_autoptr(GPtrArray) keys = differing_keys(s, other, !s->fits, G_MAXUINT);
+    note_differences(c, s, other, keys);
+    if (s->fits || s->differences->len > 0)
+        return NULL;
+    return keys->len > 0 ? "not part of this sweep" : "another sweep";
+}
+
+/* Leave out each setup for the difference that it shares with most others, so that the runs of one
+ * experiment are named together. */
+static void leave_out_different(const chooser *c)
+{
+    g_autoptr(GHashTable) counts = g_hash_table_new(NULL, NULL);
+    ANALYSIS_EACH(const setup, s, c->setups)
+        ANALYSIS_EACH_IN(const difference, d, s->differences) {
+            const guint n = GPOINTER_TO_UINT(g_hash_table_lookup(counts, d->id));
+            g_hash_table_insert(counts, (gpointer)d->id, GUINT_TO_POINTER(n + 1));
+        }
+    ANALYSIS_EACH(setup, s, c->setups) {
+        guint most = 0;
+        ANALYSIS_EACH_IN(const difference, d, s->differences) {
+            const guint n = GPOINTER_TO_UINT(g_hash_table_lookup(counts, d->id));
+            s->why = n > most ? d->id : s->why;
+            most = MAX(most, n);
+        }
+    }
+}
+
+/* Leave out incomplete runs, and runs that were repeated later. */
+static void leave_out_repeated(const chooser *c)
+{
+    g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (int whole = 1; whole >= 0; whole--)
+        for (guint i = c->runs->len; i-- > 0;) {
+            candidate *x = c->runs->pdata[i];
+            if (x->why || is_whole(x) != whole)
+                continue;
+            char *key = g_strjoin(" ", x->of->policy, x->of->hash, x->replication, NULL);
+            const candidate *later = g_hash_table_lookup(seen, key);
+            if (!later)
+                g_hash_table_insert(seen, key, x);
+            else
+                g_free(key);
+            if (!whole)
+                x->why = later ? "" : x->status;
+            else if (later)
+                x->why = x->fingerprint == later->fingerprint
+                    ? "superseded by a rerun"
+                    : "superseded by a rerun with a different fingerprint";
+        }
+}
+
+/* The complete runs that are not left out so far, for SQL's IN (); g_free. */
+static char *remaining_ids(const chooser *c)
+{
+    g_autoptr(GArray) ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    ANALYSIS_EACH(const candidate, x, c->runs)
+        if (!x->why && is_whole(x))
+            g_array_append_val(ids, x->id);
+    return analysis_ids(ids);
+}
+
+/* Of a policy program, only the newest series counts: its inputs may have changed in between. */
+static void leave_out_series(const chooser *c)
+{
+    g_autofree char *list = remaining_ids(c);
+    g_autoptr(GHashTable) superseded = analysis_superseded_runs(c->r, list);
+    ANALYSIS_EACH(candidate, x, c->runs)
+        if (g_hash_table_contains(superseded, &x->id))
+            x->why = "an earlier invocation of the policy program";
+}
+
+/* Leave out runs that used an older version of a file, such as the policy's. */
+static void leave_out_files(const chooser *c)
+{
+    g_autofree char *list = remaining_ids(c);
+    g_autoptr(GArray) versions = analysis_versions(c->r, list);
+    ANALYSIS_EACH(candidate, x, c->runs) {
+        const analysis_version *v = x->why ? NULL : analysis_version_of(versions, x->id);
+        if (v && !v->newest_build)
+            x->why = "a file that it names has changed since";
+    }
+}
+
+static bool leave_out_others(const chooser *c)
+{
+    bool compares;
+    const setup *chosen = choose_set(c, &compares);
+    g_autoptr(GHashTable) newest = g_hash_table_new(NULL, NULL);
+    ANALYSIS_EACH(const candidate, x, c->runs)
+        if (x->of->fits && is_whole(x))
+            g_hash_table_insert(newest, (gpointer)x->of->policy, (gpointer)x->of);
+    ANALYSIS_EACH(setup, s, c->setups)
+        s->why = why_left_out(c, s, chosen, newest);
+    leave_out_different(c);
+    ANALYSIS_EACH(candidate, x, c->runs)
+        x->why = x->of->why;
+    leave_out_series(c);
+    leave_out_files(c);
+    leave_out_repeated(c);
+    return compares;
+}
+
+/* ---- the answer ----------------------------------------------------------------------------- */
+
+/* "runs 1-4, 7": the runs left out for this reason. *n: their number. */
+static char *runs_of_reason(const chooser *c, const char *why, guint *n)
+{
+    g_autoptr(GString) list = g_string_new(NULL);
+    *n = 0;
+    for (guint i = 0; i < c->runs->len; i++) {
+        guint first = i;
+        while (i < c->runs->len && ((candidate *)c->runs->pdata[i])->why == why)
+            i++;
+        if (i == first)
+            continue;
+        const candidate *from = c->runs->pdata[first], *to = c->runs->pdata[i - 1];
+        g_string_append_printf(list, "%s%" G_GINT64_FORMAT, list->len ? ", " : "", from->id);
+        if (i - first > 1)
+            g_string_append_printf(list, "-%" G_GINT64_FORMAT, to->id);
+        *n += i - first;
+    }
+    return g_strdup_printf("run%s %s", *n == 1 ? "" : "s", list->str);
+}
+
+/* Returns the values that the key of `like` has in the setups that are left out for the reason
+ * `why`, or NULL if one of these setups does not have that difference. */
+static GPtrArray *values_of_difference(const chooser *c, const char *why, const difference *like)
+{
+    g_autoptr(GPtrArray) values = g_ptr_array_new();
+    ANALYSIS_EACH(const setup, s, c->setups) {
+        const difference *d = s->why == why ? find_difference(s, like) : NULL;
+        if (s->why == why && !d)
+            return NULL;
+        if (d && d->value && !g_ptr_array_find(values, d->value, NULL))
+            g_ptr_array_add(values, (gpointer)d->value);
+    }
+    return g_steal_pointer(&values);
+}
+
+/* "scenario.duration is `30 s` or `1 min`, not `1 h`", or "without [failure f]". */
+static void put_key_difference(const difference *d, const GPtrArray *values, GString *out)
+{
+    enum { MOST = 3 };
+    if (*d->subject == '[') {
+        g_string_append_printf(out, "%s %s", d->value ? "with" : "without", d->subject);
+        return;
+    }
+    g_string_append(out, d->subject);
+    for (guint i = 0; i < MIN(values->len, MOST); i++)
+        g_string_append_printf(out, "%s`%s`", i > 0 ? " or " : " is ", (char *)values->pdata[i]);
+    g_string_append(out, values->len > MOST ? " or others" : "");
+    if (!d->value)
+        g_string_append(out, " is not set");
+    else if (d->chosen)
+        g_string_append_printf(out, ", not `%s`", d->chosen);
+    else
+        g_string_append(out, ", which the other runs do not set");
+}
+
+/* Name the first differences that all runs with this reason have, and say if there are more. */
+static void put_reason(const chooser *c, const candidate *last, GString *out)
+{
+    enum { MOST = 3 };
+    guint named = 0;
+    ANALYSIS_EACH_IN(const difference, d, last->of->differences) {
+        g_autoptr(GPtrArray) values = named < MOST ? values_of_difference(c, last->why, d) : NULL;
+        if (!values)
+            continue;
+        g_string_append(out, named++ > 0 ? "; " : "");
+        put_key_difference(d, values, out);
+    }
+    bool has_more = false;
+    ANALYSIS_EACH(const setup, s, c->setups)
+        has_more = has_more || (s->why == last->why && s->differences->len > named);
+    g_string_append(out, named == 0 ? last->why : has_more ? "; among other differences" : "");
+}
+
+static char *left_out_text(const chooser *c)
+{
+    enum { MOST = 4 };
+    g_autoptr(GPtrArray) reasons = g_ptr_array_new();
+    GString *out = g_string_new(NULL);
+    guint rest = 0, n;
+    for (guint i = c->runs->len; i-- > 0;) {        /* newest first */
+        const candidate *x = c->runs->pdata[i];
+        if (!x->why || !*x->why || g_ptr_array_find(reasons, x->why, NULL))
+            continue;
+        g_ptr_array_add(reasons, (gpointer)x->why);
+        g_autofree char *runs = runs_of_reason(c, x->why, &n);
+        if (reasons->len > MOST) {
+            rest += n;
+            continue;
+        }
+        g_string_append_printf(out, "%s%s (", out->len ? "; " : "", runs);
+        put_reason(c, x, out);
+        g_string_append_c(out, ')');
+    }
+    if (rest > 0)
+        g_string_append_printf(out, "; and %u more", rest);
+    return g_string_free(out, out->len == 0);
+}
+
+analysis_choice *analysis_choose(analysis_results *r, const analysis_choice_options *o,
+                                 GError **error)
+{
+    g_autoptr(GPtrArray) setups = g_ptr_array_new_with_free_func(setup_free);
+    g_autoptr(GPtrArray) runs = g_ptr_array_new_with_free_func(g_free);
+    chooser c = {r, o, setups, runs};
+    chooser_read(&c);
+    if (!analysis_undamaged(r, error))
+        return NULL;
+    if (!last_whole(&c)) {
+        analysis_bad(error, runs->len > 0 ? "%s: has no complete run" : "%s: contains no runs",
+                     r->path);
+        return NULL;
+    }
+    analysis_choice *choice = g_new0(analysis_choice, 1);
+    choice->compares = leave_out_others(&c);
+    choice->run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    ANALYSIS_EACH(const candidate, x, runs)
+        if (!x->why)
+            g_array_append_val(choice->run_ids, x->id);
+    choice->left_out = left_out_text(&c);
+    return choice;
+}
+
+void analysis_choice_free(analysis_choice *choice)
+{
+    if (!choice)
+        return;
+    g_array_unref(choice->run_ids);
+    g_free(choice->left_out);
+    g_free(choice);
+}
+
+/* ---- runs that the user names ---------------------------------------------------------------- */
+
+static bool read_run_number(const char **c, int64_t *value)
+{
+    char *end;
+    if (!g_ascii_isdigit(**c))
+        return false;
+    *value = g_ascii_strtoll(*c, &end, 10);
+    *c = end;
+    return true;
+}
+
+/* Add runs that are not in the list yet. False if no run has a number from `first` to `last`. */
+static bool add_run_range(analysis_results *r, int64_t first, int64_t last, GArray *ids)
+{
+    g_autofree char *list = analysis_text(r,
+        "SELECT group_concat(run_id) FROM (SELECT run_id FROM run WHERE run_id BETWEEN %"
+        G_GINT64_FORMAT " AND %" G_GINT64_FORMAT " ORDER BY 1)", first, last);
+    if (!list)
+        return false;
+    g_auto(GStrv) words = g_strsplit(list, ",", -1);
+    for (char **w = words; *w; w++) {
+        int64_t id = g_ascii_strtoll(*w, NULL, 10);
+        if (!analysis_is_among(ids, id))
+            g_array_append_val(ids, id);
+    }
+    return true;
+}
+
+const char *analysis_run_range_hint(analysis_results *r)
+{
+    g_autofree char *hint = analysis_text(r, "SELECT '; its runs are ' || min(run_id) || ' to ' ||"
+                                             " max(run_id) FROM run");
+    return g_intern_string(hint ? hint : "");
+}
+
+GArray *analysis_run_list(analysis_results *r, const char *list, GError **error)
+{
+    g_autoptr(GArray) ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    const char *c = list;
+    for (;;) {
+        int64_t first = 0, last;
+        bool good = read_run_number(&c, &first);
+        last = first;
+        if (good && *c == '-') {
+            c++;
+            good = read_run_number(&c, &last) && last >= first;
+        }
+        if (!good || (*c != '\0' && *c != ',')) {
+            analysis_bad(error, "`%s` is not a list of runs such as 1,3-5", list);
+            return NULL;
+        }
+        if (!add_run_range(r, first, last, ids)) {
+            analysis_bad(error, "%s: has no run %" G_GINT64_FORMAT "%s", r->path, first,
+                         analysis_run_range_hint(r));
+            return NULL;
+        }
+        if (*c++ == '\0')
+            return g_steal_pointer(&ids);
+    }
+}

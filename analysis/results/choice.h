@@ -1,0 +1,43 @@
+/* Chooses runs of a results file that belong together.
+ *
+ * Runs belong together if the same program made them from the same scenario, apart from the policy
+ * and from keys that a sweep varies. Among runs of the newest program a comparison of policies is
+ * preferred to a later trial of one.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/results/results.h"
+
+typedef struct analysis_choice_options {
+    const GArray *among;                /* ids (int64_t) to choose from; NULL: all runs */
+    /* Policies, by label or name. Runs that have all of them are preferred. May be NULL. */
+    const char *const *policies;
+    const char *varied;                 /* scenario key in which runs may differ; or NULL */
+    /* Returns "; did you mean `x`?" for a policy that no run has, or "". `hint` may be NULL. */
+    const char *(*hint)(const char *word, const GPtrArray *names);
+} analysis_choice_options;
+
+typedef struct analysis_choice {
+    GArray *run_ids;            /* ids (int64_t) of complete runs, ascending */
+    /* The newest program has complete runs of several policies that belong together, among them all
+     * of options->policies. */
+    bool compares;
+    /* Which runs were not chosen, and why, such as "runs 1-4 (scenario.duration is `30 s`, not
+     * `1 h`); run 9 (interrupted)"; or NULL. */
+    char *left_out;
+} analysis_choice;
+
+/* NULL with *error if there is no complete run, or if the file is damaged. */
+analysis_choice *analysis_choose(analysis_results *results, const analysis_choice_options *options,
+                                 GError **error);
+void analysis_choice_free(analysis_choice *choice);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_choice, analysis_choice_free)
+
+/* Ids (int64_t) of the runs in a list such as "1,3-5". A range may have gaps. NULL with *error if
+ * the text is no such list, or if a number or range in it has no run. */
+GArray *analysis_run_list(analysis_results *results, const char *list, GError **error);
+/* "; its runs are 1 to 8", to append to an error; "" if there are none. Do not free it. */
+const char *analysis_run_range_hint(analysis_results *results);
+/* run_ids NULL means all runs. */
+bool analysis_is_among(const GArray *run_ids, int64_t id);

@@ -1,0 +1,111 @@
+/* See metrics.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/results/metrics.h"
+
+#include <glib.h>
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/format.h"
+
+static const analysis_metric_row *rows;
+static size_t n_rows;
+
+void analysis_metrics_define(const analysis_metric_row *all, size_t n)
+{
+    rows = all;
+    n_rows = n;
+}
+
+const analysis_metric_row *analysis_metric_row_at(size_t i)
+{
+    return i < n_rows && !rows[i].per_agent ? &rows[i] : NULL;
+}
+
+static const analysis_metric_row *metric_find(const char *name, bool per_agent)
+{
+    static const analysis_metric_row unknown;
+    for (size_t i = 0; i < n_rows; i++)
+        if (rows[i].per_agent == per_agent && strcmp(rows[i].name, name) == 0)
+            return &rows[i];
+    return &unknown;
+}
+
+/* The row of a class's metric, such as `loss_ratio@commuters`, made from the row of loss_ratio. */
+static const analysis_metric_row *of_class(const char *name, const char *class_name)
+{
+    static GHashTable *made;
+    g_autofree char *all = g_strndup(name, (gsize)(class_name - 1 - name));
+    const analysis_metric_row *of_all = metric_find(all, false);
+    made = made ? made : g_hash_table_new(g_str_hash, g_str_equal);
+    analysis_metric_row *row = g_hash_table_lookup(made, name);
+    if (row || !of_all->per_class)
+        return row ? row : metric_find("", false);
+    row = g_memdup2(of_all, sizeof *of_all);
+    row->name = g_strdup(name);
+    row->words = g_strdup_printf("%s of %s", of_all->words, class_name);
+    row->primary = false;
+    row->of_class = g_strdup(class_name);
+    row->of_all = of_all;
+    g_hash_table_insert(made, (gpointer)row->name, row);
+    return row;
+}
+
+const analysis_metric_row *analysis_metric_row_find(const char *name)
+{
+    const char *at = strchr(name, '@');
+    return at ? of_class(name, at + 1) : metric_find(name, false);
+}
+
+const analysis_metric_row *analysis_agent_row_find(const char *name)
+{
+    return metric_find(name, true);
+}
+
+bool analysis_metric_exists(const char *name)
+{
+    return analysis_metric_row_find(name)->name != NULL;
+}
+
+double analysis_metric_trifle(const analysis_metric_row *row, double value)
+{
+    bool relative = row->better <= 0 && row->best == 0;
+    return fmax(row->negligible, relative ? ANALYSIS_TRIFLE_PERCENT / 100.0 * fabs(value) : 0);
+}
+
+int analysis_metric_better(const analysis_metric_row *row, double first, double second)
+{
+    double gain = row->best != 0 ? fabs(first - row->best) - fabs(second - row->best)
+                                 : (second - first) * row->better;
+    return fabs(gain) <= analysis_metric_trifle(row, first) ? 0 : gain > 0 ? 1 : -1;
+}
+
+const char *analysis_metric_label(const analysis_metric_row *row)
+{
+    return row->noun ? analysis_print("%s, %s", row->words, row->noun) : row->words;
+}
+
+char *analysis_metric_axis(const analysis_metric_row *row, double *factor)
+{
+    static const char *const units[] = {
+        [ANALYSIS_PLAIN] = NULL, [ANALYSIS_SECONDS] = "s", [ANALYSIS_SHARE] = "%",
+        [ANALYSIS_BYTES] = "bytes", [ANALYSIS_RATE] = "bit/s", [ANALYSIS_SUMMED_SECONDS] = "s"};
+    const char *unit = units[row->unit];
+    *factor = row->unit == ANALYSIS_SHARE ? 100 : 1;
+    /* In a table, the rows of the sites explain this metric. An axis needs its full name. */
+    if (g_strcmp0(row->name, "backhaul_load") == 0)
+        return g_strdup("peak load of the busiest site's backhaul, %");
+    return unit ? g_strdup_printf("%s, %s", row->words, unit)
+                : g_strdup(analysis_metric_label(row));
+}
+
+bool analysis_is_oracle(const char *policy)
+{
+    static const char name[] = "oracle";
+    return strncmp(policy, name, strlen(name)) == 0 && strchr(":+", policy[strlen(name)]);
+}
+
+bool analysis_applies(const analysis_metric_row *row, const char *policy)
+{
+    return row->role != ANALYSIS_COST || !policy || !analysis_is_oracle(policy);
+}

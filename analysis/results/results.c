@@ -1,0 +1,608 @@
+/* See results.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/results/results.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "analysis/results/clock.h"
+#include "analysis/results/metrics.h"
+#include "analysis/results/programs.h"
+#include "analysis/accuracy/omitted.h"
+#include "analysis/base/quantity.h"
+#include "analysis/results/setting.h"
+
+enum { APPLICATION_ID = 0x6d697036, USER_VERSION = 1 };
+
+G_DEFINE_QUARK(analysis-error-quark, analysis_error)
+
+bool analysis_bad(GError **error, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    g_autofree char *text = g_strdup_vprintf(format, args);
+    va_end(args);
+    g_set_error_literal(error, ANALYSIS_ERROR, ANALYSIS_ERROR_BAD, text);
+    return false;
+}
+
+/* Does the file exist, but without permission for this user to read it? */
+static bool closed(const char *path)
+{
+    return access(path, F_OK) == 0 && access(path, R_OK) != 0;
+}
+
+static bool results_fail(GError **error, const char *path, const char *text)
+{
+    g_set_error(error, ANALYSIS_ERROR, closed(path) ? ANALYSIS_ERROR_CANNOT : ANALYSIS_ERROR_BAD,
+                "%s: %s", path, text);
+    return false;
+}
+
+static bool results_check(analysis_results *r, GError **error)
+{
+    g_autofree char *application = analysis_text(r, "PRAGMA application_id");
+    g_autofree char *version = analysis_text(r, "PRAGMA user_version");
+    if (!application || !version)
+        return results_fail(error, r->path, sqlite3_errmsg(r->db));
+    /* A file restored from sqlite3's .dump lacks both numbers. */
+    if (atoi(application) == 0 && atoi(version) == 0 && analysis_has_table(r, "run") &&
+        analysis_has_table(r, "run_param") && analysis_has_table(r, "metric"))
+        return true;
+    if (atoi(application) != APPLICATION_ID)
+        return results_fail(error, r->path, "is not a results file of mip6sim");
+    if (atoi(version) != USER_VERSION)
+        return results_fail(error, r->path, "is a results file with a different schema version");
+    return true;
+}
+
+/* Can the file be read without its write-ahead log? */
+static bool is_at_rest(const char *absolute)
+{
+    struct stat st;
+    g_autofree char *log = g_strconcat(absolute, "-wal", NULL);
+    return access(absolute, R_OK) == 0 && (stat(log, &st) != 0 || st.st_size == 0);
+}
+
+/* Does the file use a write-ahead log, according to byte 18 of its header? */
+static bool uses_log(const char *absolute)
+{
+    enum { WRITE_VERSION = 18, WITH_LOG = 2 };
+    char version = 0;
+    int fd = open(absolute, O_RDONLY | O_CLOEXEC);
+    bool read = fd >= 0 && pread(fd, &version, 1, WRITE_VERSION) == 1;
+    if (fd >= 0)
+        close(fd);
+    return read && version == WITH_LOG;
+}
+
+/* True if SQLite would have to write a log index beside the file, but the file or its folder is
+ * read-only. */
+static bool only_readable(const char *absolute)
+{
+    g_autofree char *folder = g_path_get_dirname(absolute);
+    return is_at_rest(absolute) && uses_log(absolute) &&
+           (access(absolute, W_OK) != 0 || access(folder, W_OK) != 0);
+}
+
+/* Does the file system lack locks? SQLite reports that as a lock of another program. */
+static bool has_no_locks(const char *absolute)
+{
+    struct flock lock = {.l_type = F_RDLCK, .l_whence = SEEK_SET, .l_len = 1};
+    int fd = open(absolute, O_RDONLY | O_CLOEXEC);
+    bool refused = fd >= 0 && fcntl(fd, F_SETLK, &lock) != 0 && errno == ENOLCK;
+    if (fd >= 0)
+        close(fd);
+    return refused;
+}
+
+/* Even for reading, SQLite needs locks and an index file (FILE-shm), which some file systems
+ * refuse. */
+static bool cannot_share(sqlite3 *db, const char *absolute)
+{
+    int rc = sqlite3_exec(db, "SELECT 1 FROM sqlite_schema", NULL, NULL, NULL) & 0xff;
+    return rc == SQLITE_IOERR || rc == SQLITE_FULL || rc == SQLITE_CANTOPEN ||
+           (rc == SQLITE_BUSY && has_no_locks(absolute));
+}
+
+/* Open the file for writing if possible: if its writer was killed, SQLite must first restore it
+ * from the log. */
+static int open_results_file(const char *absolute, sqlite3 **db)
+{
+    if (!only_readable(absolute)) {
+        int rc = sqlite3_open_v2(absolute, db, SQLITE_OPEN_READWRITE, NULL);
+        if (rc != SQLITE_OK || !cannot_share(*db, absolute) || !is_at_rest(absolute))
+            return rc;
+        sqlite3_close(*db);
+    }
+    g_autofree char *escaped = g_uri_escape_string(absolute, "/", FALSE);
+    g_autofree char *uri = g_strconcat("file:", escaped, "?immutable=1", NULL);
+    return sqlite3_open_v2(uri, db, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, NULL);
+}
+
+/* Create empty temporary tables in place of those that older files lack, so that queries work. */
+static void stand_in(analysis_results *r)
+{
+    static const struct {
+        const char *name, *columns;
+    } later[] = {
+        {"sweep_point", "run_id, key, value"},
+        {"run_note", "run_id, id, subject, value, detail"},
+        {"run_program", "run_id, invocation, series"},
+        {"failure", "run_id, failure, name, node_id, kind, began_ns, ended_ns"},
+        {"outage", "run_id, failure, mn_id, direction, began_ns, ended_ns, censored"},
+        {"downtime", "run_id, mn_id, direction, cause, failure, began_ns, ended_ns, censored"},
+        {"node_service", "run_id, mn_id, node_id, began_ns, ended_ns"},
+        {"unknown_service", "run_id, mn_id, began_ns, ended_ns"},
+        {"node_load", "run_id, t_ns, mn_id, node_id, packets, bytes, stay"},
+        {"node_loss", "run_id, t_ns, mn_id, direction, node_id, cause, packets"},
+        {"stale_binding", "run_id, t_ns, node_id, bindings"},
+        {"overload", "run_id, node_id, began_ns, ended_ns, peak_load"},
+        {"forced_redirect", "run_id, t_ns, ha_id, mn_id"},
+        {"queue_drop", "run_id, t_ns, node_id, packets, bytes"},
+        {"measured_loss", "run_id, cause, packets"},
+        {"node_class", "run_id, mn_id, class"},
+        {"site", "run_id, node_id, site"},
+        {"download", "run_id, mn_id, began_ns, ended_ns, bytes, lost_packets, complete"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(later); i++) {
+        g_autofree char *make = g_strdup_printf("CREATE TEMP TABLE %s(%s)", later[i].name,
+                                                later[i].columns);
+        if (!analysis_has_table(r, later[i].name))
+            sqlite3_exec(r->db, make, NULL, NULL, NULL);
+    }
+}
+
+/* SQL function: a key's value as a number. `unlimited` is a very large one, other words are 0. */
+static void quantity(sqlite3_context *context, int n, sqlite3_value **values)
+{
+    (void)n;
+    double number = 0;
+    const char *text = (const char *)sqlite3_value_text(values[0]), *unit;
+    if (!text || !analysis_quantity(text, &number, &unit))
+        number = g_strcmp0(text, "unlimited") == 0 ? 1e20 : 0;
+    sqlite3_result_double(context, number);
+}
+
+static const char *why_closed(const char *absolute, int rc)
+{
+    if (access(absolute, F_OK) != 0)
+        return "there is no such results file. `mip6sim run SCENARIO` writes results/SCENARIO.db, "
+               "or the file that --out names";
+    if (g_file_test(absolute, G_FILE_TEST_IS_DIR))
+        return "is a directory: name a results file";
+    return closed(absolute) ? "permission to read it is denied" : sqlite3_errstr(rc);
+}
+
+analysis_results *analysis_results_open(const char *path, GError **error)
+{
+    g_autofree char *absolute = g_canonicalize_filename(path, NULL);
+    analysis_results *r = g_new0(analysis_results, 1);
+    r->path = g_strdup(path);
+    r->metrics = g_hash_table_new_full(g_str_hash, g_str_equal, g_free,
+                                       (GDestroyNotify)g_hash_table_unref);
+    int rc = open_results_file(absolute, &r->db);
+    sqlite3_busy_timeout(r->db, 10000);
+    bool good = rc == SQLITE_OK ? results_check(r, error)
+                                : results_fail(error, path, why_closed(absolute, rc));
+    if (good) {
+        /* Some queries read the keys of all runs in turn, so use a cache of 64 MiB instead of 2. */
+        sqlite3_exec(r->db, "PRAGMA cache_size = -65536", NULL, NULL, NULL);
+        analysis_clock_register(r->db);
+        analysis_setting_register(r->db);
+        stand_in(r);
+        sqlite3_create_function(r->db, "quantity", 1, SQLITE_UTF8, NULL, quantity, NULL, NULL);
+        return r;
+    }
+    analysis_results_close(r);
+    return NULL;
+}
+
+void analysis_results_close(analysis_results *r)
+{
+    if (!r)
+        return;
+    sqlite3_close(r->db);
+    g_hash_table_unref(r->metrics);
+    g_free(r->path);
+    g_free(r);
+}
+
+/* ---- queries ------------------------------------------------------------------------------ */
+
+static sqlite3_stmt *prepare_query(analysis_results *r, const char *format, va_list args)
+{
+    g_autofree char *sql = g_strdup_vprintf(format, args);
+    sqlite3_stmt *s = NULL;
+    sqlite3_prepare_v2(r->db, sql, -1, &s, NULL);
+    return s;
+}
+
+sqlite3_stmt *analysis_query(analysis_results *r, int64_t run_id, const char *sql, ...)
+{
+    va_list args;
+    va_start(args, sql);
+    sqlite3_stmt *s = prepare_query(r, sql, args);
+    va_end(args);
+    sqlite3_bind_int64(s, 1, run_id);
+    return s;
+}
+
+bool analysis_row(analysis_results *r, sqlite3_stmt *s)
+{
+    int rc = sqlite3_step(s);
+    r->damaged = r->damaged || (rc != SQLITE_ROW && rc != SQLITE_DONE);
+    return rc == SQLITE_ROW;
+}
+
+const char *analysis_column(sqlite3_stmt *s, int column)
+{
+    return g_intern_string((const char *)sqlite3_column_text(s, column));
+}
+
+bool analysis_undamaged(const analysis_results *r, GError **error)
+{
+    return !r->damaged ||
+           analysis_bad(error, "%s: is damaged: some of its rows cannot be read", r->path);
+}
+
+static char *first_text(analysis_results *r, const char *format, va_list args, bool *any)
+{
+    g_autoptr(sqlite3_stmt) s = prepare_query(r, format, args);
+    *any = s && analysis_row(r, s);
+    return *any ? g_strdup((const char *)sqlite3_column_text(s, 0)) : NULL;
+}
+
+char *analysis_text(analysis_results *r, const char *sql, ...)
+{
+    va_list args;
+    bool any;
+    va_start(args, sql);
+    char *text = first_text(r, sql, args, &any);
+    va_end(args);
+    return text;
+}
+
+double analysis_number(analysis_results *r, const char *sql, ...)
+{
+    va_list args;
+    bool any;
+    va_start(args, sql);
+    g_autofree char *text = first_text(r, sql, args, &any);
+    va_end(args);
+    return text ? g_ascii_strtod(text, NULL) : 0;
+}
+
+bool analysis_any(analysis_results *r, const char *sql, ...)
+{
+    va_list args;
+    bool any;
+    va_start(args, sql);
+    g_free(first_text(r, sql, args, &any));
+    va_end(args);
+    return any;
+}
+
+bool analysis_has_table(analysis_results *r, const char *name)
+{
+    return analysis_any(r, "SELECT 1 FROM main.sqlite_schema WHERE name = '%s'", name);
+}
+
+GPtrArray *analysis_texts(analysis_results *r, const char *sql, ...)
+{
+    GPtrArray *list = g_ptr_array_new_with_free_func(g_free);
+    va_list args;
+    va_start(args, sql);
+    g_autoptr(sqlite3_stmt) s = prepare_query(r, sql, args);
+    va_end(args);
+    while (analysis_row(r, s)) {
+        const char *text = (const char *)sqlite3_column_text(s, 0);
+        g_ptr_array_add(list, g_strdup(text ? text : ""));
+    }
+    return list;
+}
+
+/* A sample of the query's first column. what: parameter ?1, or NULL. Frees `sql`. */
+static analysis_sample query_sample(analysis_results *r, char *sql, const char *what)
+{
+    g_autoptr(GArray) values = g_array_new(FALSE, FALSE, sizeof(double));
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, 0, "%s", sql);
+    sqlite3_bind_text(s, 1, what, -1, SQLITE_STATIC);
+    while (analysis_row(r, s)) {
+        double x = sqlite3_column_double(s, 0);
+        if (sqlite3_column_type(s, 0) != SQLITE_NULL)
+            g_array_append_val(values, x);
+    }
+    g_free(sql);
+    return analysis_sample_of((const double *)(const void *)values->data, values->len);
+}
+
+/* GArrays of double, by the metric's name: "loss_ratio", or for an agent "load_bps ha0". */
+static GHashTable *read_all_metrics(analysis_results *r, const char *ids)
+{
+    GHashTable *all = g_hash_table_new_full(g_str_hash, g_str_equal, g_free,
+                                            (GDestroyNotify)g_array_unref);
+    g_autoptr(GString) key = g_string_new(NULL);
+    g_autofree char *eventless = analysis_eventless_sql(ids);
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
+        "SELECT m.value, m.name, n.name FROM metric m LEFT JOIN node n ON n.run_id = m.run_id AND"
+        " n.node_id = m.node_id AND n.kind = 'home-agent' WHERE m.run_id IN (%s)"
+        " AND m.value IS NOT NULL AND (m.node_id IS NULL OR n.name IS NOT NULL) AND NOT %s", ids,
+        eventless);
+    while (analysis_row(r, s)) {
+        double value = sqlite3_column_double(s, 0);
+        const char *agent = (const char *)sqlite3_column_text(s, 2);
+        g_string_assign(key, (const char *)sqlite3_column_text(s, 1));
+        if (agent)
+            g_string_append_printf(key, " %s", agent);
+        GArray *values = g_hash_table_lookup(all, key->str);
+        if (!values)
+            g_hash_table_insert(all, g_strdup(key->str),
+                                values = g_array_new(FALSE, FALSE, sizeof(double)));
+        g_array_append_val(values, value);
+    }
+    return all;
+}
+
+analysis_sample analysis_metric(analysis_results *r, const analysis_runs *runs, const char *name)
+{
+    GHashTable *all = g_hash_table_lookup(r->metrics, runs->ids);
+    if (!all)
+        g_hash_table_insert(r->metrics, g_strdup(runs->ids), all = read_all_metrics(r, runs->ids));
+    const GArray *values = g_hash_table_lookup(all, name);
+    return analysis_sample_of(values ? (const double *)(const void *)values->data : NULL,
+                              values ? values->len : 0);
+}
+
+analysis_sample analysis_shown_metric(analysis_results *r, const analysis_runs *runs,
+                                      const char *name)
+{
+    return analysis_applies(analysis_metric_row_find(name), runs->policy)
+        ? analysis_metric(r, runs, name) : analysis_sample_of(NULL, 0);
+}
+
+analysis_sample analysis_agent_metric(analysis_results *r, const analysis_runs *runs,
+                                     const char *agent, const char *name)
+{
+    g_autofree char *key = g_strdup_printf("%s %s", name, agent);
+    return analysis_metric(r, runs, key);
+}
+
+/* Older files have no metric capacity_bps: there, divide the load in bit/s by the relative load. */
+bool analysis_unequal_agents(analysis_results *r, const char *run_ids)
+{
+    return analysis_any(r,
+        "SELECT 1 FROM (SELECT run_id, coalesce((SELECT value FROM metric c WHERE c.run_id ="
+        "  b.run_id AND c.node_id = b.node_id AND c.name = 'capacity_bps'), b.value / s.value)"
+        "  AS bps FROM metric b JOIN metric s USING (run_id, node_id) WHERE run_id IN (%s)"
+        "  AND b.name = 'load_bps' AND s.name = 'offered_load' AND s.value > 0)"
+        " GROUP BY run_id HAVING max(bps) > 1.001 * min(bps) LIMIT 1", run_ids);
+}
+
+bool analysis_is_same_algorithm(const char *a, const char *b)
+{
+    const size_t length = strcspn(a, ":+");
+    return strcspn(b, ":+") == length && strncmp(a, b, length) == 0;
+}
+
+analysis_sample analysis_sum(analysis_results *r, const analysis_runs *runs, const char *table,
+                            const char *column, const char *what, const char *unit)
+{
+    return query_sample(r, g_strdup_printf(
+        "SELECT (SELECT coalesce(sum(%s), 0) FROM %s x WHERE x.run_id = r.run_id AND x.%s = ?1)"
+        " FROM run r WHERE r.run_id IN (%s)", unit, table, column, runs->ids), what);
+}
+
+analysis_sample analysis_total(analysis_results *r, const analysis_runs *runs, const char *table,
+                              const char *less, const char *unit)
+{
+    g_autofree char *minus = less ? g_strdup_printf(
+        " - (SELECT coalesce(sum(%s), 0) FROM %s x WHERE x.run_id = r.run_id)", unit, less)
+                                  : g_strdup("");
+    return query_sample(r, g_strdup_printf(
+        "SELECT (SELECT coalesce(sum(%s), 0) FROM %s x WHERE x.run_id = r.run_id)%s"
+        " FROM run r WHERE r.run_id IN (%s)", unit, table, minus, runs->ids), NULL);
+}
+
+/* ---- names -------------------------------------------------------------------------------- */
+
+bool analysis_is_policy(const char *label, const char *policy)
+{
+    size_t n = strcspn(policy, "+");
+    const char *system = policy + n;
+    /* Static DHAAD with a redundancy system is labelled by the system alone. */
+    if (g_str_has_prefix(policy, "static-dhaad+") && strcmp(label, system + 1) == 0)
+        return true;
+    return strncmp(label, policy, n) == 0 && strchr(":+", label[n]) &&
+           (!*system || strcmp(label + strcspn(label, "+"), system) == 0);
+}
+
+const char *analysis_find_policy(GPtrArray *labels, const char *policy)
+{
+    size_t n = strcspn(policy, "+");
+    g_autofree char *safe = g_strdup_printf("%.*s:safe%s", (int)n, policy, policy + n);
+    const char *const names[] = {policy, safe}, *found = NULL;
+    guint at, fit = 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++)
+        if (g_ptr_array_find_with_equal_func(labels, names[i], g_str_equal, &at))
+            return g_ptr_array_index(labels, at);
+    for (guint i = 0; i < labels->len; i++)
+        if (analysis_is_policy(g_ptr_array_index(labels, i), policy)) {
+            found = g_ptr_array_index(labels, i);
+            fit++;
+        }
+    return fit == 1 ? found : NULL;
+}
+
+int analysis_name_compare(const char *a, const char *b)
+{
+    while (*a && *b) {
+        if (g_ascii_isdigit(*a) && g_ascii_isdigit(*b)) {
+            char *end_a, *end_b;
+            guint64 x = g_ascii_strtoull(a, &end_a, 10), y = g_ascii_strtoull(b, &end_b, 10);
+            if (x != y)
+                return x < y ? -1 : 1;
+            a = end_a;
+            b = end_b;
+        } else if (*a != *b) {
+            return (unsigned char)*a < (unsigned char)*b ? -1 : 1;
+        } else {
+            a++;
+            b++;
+        }
+    }
+    return (*a != 0) - (*b != 0);
+}
+
+int analysis_by_name(const void *a, const void *b)
+{
+    return analysis_name_compare(*(const char *const *)a, *(const char *const *)b);
+}
+
+GPtrArray *analysis_agents(analysis_results *r, const char *ids)
+{
+    /* Sort agents as [home-agents] names does, if the scenario has that key. */
+    GPtrArray *list = analysis_texts(r,
+        "SELECT name FROM node LEFT JOIN run_param p ON p.run_id = node.run_id"
+        " AND key = 'home-agents.names' WHERE node.run_id IN (%s) AND kind = 'home-agent'"
+        " GROUP BY name ORDER BY min(instr(', ' || value || ',', ', ' || name || ','))", ids);
+    g_autofree char *named = analysis_text(r, "SELECT max(value) FROM run_param WHERE run_id IN"
+                                           " (%s) AND key = 'home-agents.names'", ids);
+    if (list->len > 0 && (!named || !*named))
+        qsort(list->pdata, list->len, sizeof *list->pdata, analysis_by_name);
+    return list;
+}
+
+GPtrArray *analysis_kinds(analysis_results *r, const char *ids, const char *table,
+                          const char *column)
+{
+    return analysis_texts(r,
+        "SELECT %s FROM %s WHERE run_id IN (%s) GROUP BY 1 HAVING sum(packets) > 0"
+        " ORDER BY sum(packets) DESC, 1", column, table, ids);
+}
+
+/* ---- runs --------------------------------------------------------------------------------- */
+
+char *analysis_ids(const GArray *run_ids)
+{
+    GString *ids = g_string_new(NULL);
+    for (guint i = 0; i < run_ids->len; i++)
+        g_string_append_printf(ids, "%s%" G_GINT64_FORMAT, i ? ", " : "",
+                               g_array_index(run_ids, int64_t, i));
+    return g_string_free(ids, FALSE);
+}
+
+static void runs_free(gpointer p)
+{
+    analysis_runs *runs = p;
+    g_free(runs->ids);
+    g_array_free(runs->run_ids, TRUE);
+    g_free(runs);
+}
+
+/* Takes ownership of `key`. */
+static analysis_runs *find_group(GPtrArray *groups, GHashTable *by_key, char *key,
+                                 sqlite3_stmt *s)
+{
+    analysis_runs *runs = g_hash_table_lookup(by_key, key);
+    if (runs) {
+        g_free(key);
+        return runs;
+    }
+    runs = g_new0(analysis_runs, 1);
+    runs->scenario = analysis_column(s, 0);
+    runs->policy = analysis_column(s, 1);
+    runs->run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    g_ptr_array_add(groups, runs);
+    g_hash_table_insert(by_key, key, runs);
+    return runs;
+}
+
+static bool add_grouped_run(analysis_results *r, sqlite3_stmt *s, int64_t id, GPtrArray *groups,
+                            GHashTable *by_key, GError **error)
+{
+    sqlite3_reset(s);
+    sqlite3_bind_int64(s, 1, id);
+    g_autofree char *text = g_strdup_printf("has no run %" G_GINT64_FORMAT, id);
+    if (!analysis_row(r, s))
+        return results_fail(error, r->path, text);
+    char *key = g_strdup_printf("%s|%s|%s|%s|%s|%s", sqlite3_column_text(s, 0),
+                                sqlite3_column_text(s, 1), sqlite3_column_text(s, 2),
+                                sqlite3_column_text(s, 3), sqlite3_column_text(s, 4),
+                                sqlite3_column_text(s, 5));
+    g_array_append_val(find_group(groups, by_key, key, s)->run_ids, id);
+    return true;
+}
+
+GPtrArray *analysis_group_runs(analysis_results *r, const int64_t *run_ids, size_t n,
+                               GError **error)
+{
+    g_autoptr(GPtrArray) groups = g_ptr_array_new_with_free_func(runs_free);
+    g_autoptr(GHashTable) by_key = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
+        "SELECT scenario, policy, config_sha256, seed, code_version, " ANALYSIS_SERIES
+        " FROM run WHERE run_id = ?");
+    for (size_t i = 0; i < n; i++)
+        if (!add_grouped_run(r, s, run_ids[i], groups, by_key, error))
+            return NULL;
+    ANALYSIS_EACH(analysis_runs, runs, groups)
+        runs->ids = analysis_ids(runs->run_ids);
+    return g_steal_pointer(&groups);
+}
+
+/* ---- keys of the scenario -------------------------------------------------------------------- */
+
+static char *parameter_of(analysis_results *r, const char *table, int64_t run, const char *key)
+{
+    char *sql = sqlite3_mprintf("SELECT value FROM %s WHERE run_id = %lld AND key = %Q", table,
+                                (long long)run, key);
+    char *value = analysis_text(r, "%s", sql);
+    sqlite3_free(sql);
+    return value;
+}
+
+char *analysis_recorded(analysis_results *r, int64_t run_id, const char *key)
+{
+    if (strcmp(key, "scenario.name") == 0)      /* empty in run_param if the scenario has none */
+        return analysis_text(r, "SELECT scenario FROM run WHERE run_id = %" G_GINT64_FORMAT,
+                             run_id);
+    return parameter_of(r, "run_param", run_id, key);
+}
+
+const char *analysis_key_name(const char *key)
+{
+    const char *dot = strrchr(key, '.');
+    return dot ? dot : key;
+}
+
+char *analysis_parameter(analysis_results *r, const analysis_runs *runs, const char *key)
+{
+    int64_t run = g_array_index(runs->run_ids, int64_t, 0);
+    char *value = parameter_of(r, "sweep_point", run, key);
+    value = value ? value : analysis_recorded(r, run, key);
+    if (value || !g_str_has_prefix(key, "home-agent "))
+        return value;
+    g_autofree char *common = g_strconcat("home-agents", analysis_key_name(key), NULL);
+    return analysis_recorded(r, run, common);
+}
+
+bool analysis_has_route_optimisation(analysis_results *r, const char *ids)
+{
+    return analysis_any(r,
+        "SELECT 1 FROM run_param WHERE run_id IN (%s) AND key GLOB '*.route-optimise'"
+        " AND quantity(value) > 0 GROUP BY run_id"
+        " HAVING count(DISTINCT key = 'correspondents.route-optimise') = 2", ids);
+}
+
+double analysis_warm_up_s(analysis_results *r, int64_t run_id)
+{
+    double seconds;
+    const char *unit;
+    g_autofree char *text = analysis_recorded(r, run_id, "scenario.warm-up");
+    return text && analysis_quantity(text, &seconds, &unit) ? seconds : 0;
+}

@@ -1,0 +1,138 @@
+/* Reads results files by SQL. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include <glib.h>
+#include <sqlite3.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "analysis/base/each.h"
+#include "analysis/stats/stats.h"
+
+#define ANALYSIS_ERROR analysis_error_quark()
+GQuark analysis_error_quark(void);
+
+/* Codes of ANALYSIS_ERROR. BAD: a request or a file is wrong; CANNOT: the system does not let
+ * mip6sim read or write. */
+enum { ANALYSIS_ERROR_BAD = 2, ANALYSIS_ERROR_CANNOT = 3 };
+/* Set an error with the code BAD. Returns false. */
+bool analysis_bad(GError **error, const char *format, ...) G_GNUC_PRINTF(2, 3);
+
+typedef struct analysis_results {
+    char *path;
+    sqlite3 *db;
+    bool damaged;               /* a row could not be read */
+    GHashTable *metrics;        /* cache of analysis_metric, by analysis_runs.ids */
+} analysis_results;
+
+/* NULL with *error; its code is CANNOT if the user may not read the file. */
+analysis_results *analysis_results_open(const char *path, GError **error);
+void analysis_results_close(analysis_results *results);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_results, analysis_results_close)
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, sqlite3_finalize)
+
+/* SQL: the point of a sweep to which a row of `run` belongs, as ", traffic.load = 90 %"; or "". */
+#define ANALYSIS_POINT \
+    "coalesce((SELECT ', ' || group_concat(part, ', ') FROM (SELECT key || ' = ' || value AS part" \
+    " FROM sweep_point p WHERE p.run_id = run.run_id AND key <> 'policy.name' ORDER BY key)), '')"
+
+/* SQL: a condition on `key`, which may be part of a policy's label, as in "hybrid:safe+haha". If it
+ * differs only between labels, it tells policies apart rather than the points of a sweep. */
+#define ANALYSIS_SELECTS_POLICY \
+    "key IN ('policy.name', 'policy.profile', 'policy.rule', 'system.kind', 'system.groups'," \
+    " 'system.placement')"
+
+/* SQL: "seed 1", or "seed 1 traffic-seed 2" for a row of `run`. Runs with the same seeds and
+ * replication have the same arrivals and movement under all policies. */
+#define ANALYSIS_SEEDS \
+    "('seed ' || seed || ifnull((SELECT group_concat(' ' || substr(key, 10) || ' ' || value, '')" \
+    " FROM run_param p WHERE p.run_id = run.run_id AND value <> CAST(seed AS TEXT)" \
+    " AND key IN ('scenario.decision-seed', 'scenario.traffic-seed')), ''))"
+#define ANALYSIS_REPLICATION "(" ANALYSIS_SEEDS " || ', replication ' || replication)"
+
+/* Runs of one configuration, such as its replications: one column of a table. */
+typedef struct analysis_runs {
+    const char *scenario, *policy;
+    char *ids;              /* run_ids for SQL's IN (): "1, 2, 3" */
+    GArray *run_ids;        /* int64_t */
+} analysis_runs;
+
+/* Group runs by scenario, policy, configuration, seed and program, in the order of their first run.
+ * Elements are analysis_runs, freed with the array. NULL with *error if a run is missing. */
+GPtrArray *analysis_group_runs(analysis_results *results, const int64_t *run_ids, size_t n,
+                               GError **error);
+
+/* run_ids for SQL's IN (): "1, 2, 3"; g_free. */
+char *analysis_ids(const GArray *run_ids);
+
+/* A metric over these runs, of a whole run or of an agent. Runs without a value do not count. */
+analysis_sample analysis_metric(analysis_results *results, const analysis_runs *runs,
+                               const char *name);
+/* Like analysis_metric, but without values if the metric does not apply to the runs' policy. */
+analysis_sample analysis_shown_metric(analysis_results *results, const analysis_runs *runs,
+                                      const char *name);
+analysis_sample analysis_agent_metric(analysis_results *results, const analysis_runs *runs,
+                                     const char *agent, const char *name);
+/* run_ids: "1, 2, 3". Did agents of the same run have different capacities? Agents without a limit
+ * or without load do not count. */
+bool analysis_unequal_agents(analysis_results *results, const char *run_ids);
+/* Do two labels of policies differ at most in their profile or their system? */
+bool analysis_is_same_algorithm(const char *a, const char *b);
+/* Sum of the column `unit` in each run, over rows of `table` whose `column` is `what`. */
+analysis_sample analysis_sum(analysis_results *results, const analysis_runs *runs,
+                            const char *table, const char *column, const char *what,
+                            const char *unit);
+
+/* Like analysis_sum for all rows of `table`, less all rows of the table `less`, which may be
+ * NULL. */
+analysis_sample analysis_total(analysis_results *results, const analysis_runs *runs,
+                              const char *table, const char *less, const char *unit);
+
+/* Prepare a query. `sql` is a format of printf, in which ?1 stands for the run. May be NULL, for
+ * example if an older file lacks a table. */
+sqlite3_stmt *analysis_query(analysis_results *results, int64_t run_id, const char *sql, ...)
+    G_GNUC_PRINTF(3, 4);
+/* Get the next row. False at the end, and after an error, which sets `damaged`. */
+bool analysis_row(analysis_results *results, sqlite3_stmt *statement);
+/* A column as text, or NULL. Do not free it: it is kept until the program ends. */
+const char *analysis_column(sqlite3_stmt *statement, int column);
+/* False with *error if a row could not be read. */
+bool analysis_undamaged(const analysis_results *results, GError **error);
+
+/* Names, freed with the array. analysis_agents: of the agents in these runs. analysis_kinds: what a
+ * column of `table` holds, such as causes of loss, those with most packets first. */
+GPtrArray *analysis_agents(analysis_results *results, const char *ids);
+GPtrArray *analysis_kinds(analysis_results *results, const char *ids, const char *table,
+                          const char *column);
+
+/* The first column of a query's first row; `sql` is a format of printf. analysis_text: g_free, NULL
+ * if there is no value; analysis_number: 0 if there is none. analysis_any: is there a row? */
+char *analysis_text(analysis_results *results, const char *sql, ...) G_GNUC_PRINTF(2, 3);
+double analysis_number(analysis_results *results, const char *sql, ...) G_GNUC_PRINTF(2, 3);
+bool analysis_any(analysis_results *results, const char *sql, ...) G_GNUC_PRINTF(2, 3);
+/* The first column of each row, "" in place of NULL; freed with the array. */
+GPtrArray *analysis_texts(analysis_results *results, const char *sql, ...) G_GNUC_PRINTF(2, 3);
+/* Older files lack some tables. */
+bool analysis_has_table(analysis_results *results, const char *name);
+
+/* Compare names so that ha2 comes before ha10. */
+int analysis_name_compare(const char *a, const char *b);
+/* Like analysis_name_compare, for g_ptr_array_sort. */
+int analysis_by_name(const void *a, const void *b);
+/* Does `policy` mean this label? "hybrid" and "hybrid+haha" both mean "hybrid:tuned+haha". */
+bool analysis_is_policy(const char *label, const char *policy);
+/* The label that a user means by `policy`: the exact one, otherwise the one with the profile
+ * `safe`, otherwise the only match. Borrowed from `labels`, or NULL. */
+const char *analysis_find_policy(GPtrArray *labels, const char *policy);
+
+/* A key without its group: ".count" for "home-agents.count". The whole key if it has no dot. */
+const char *analysis_key_name(const char *key);
+/* Value of a key in the first run of a group, or NULL; g_free. If [home-agent NAME] lacks the key,
+ * its value in [home-agents] counts. */
+char *analysis_parameter(analysis_results *results, const analysis_runs *runs, const char *key);
+/* Value that a run has recorded for a key, or NULL; g_free. */
+char *analysis_recorded(analysis_results *results, int64_t run_id, const char *key);
+/* Can traffic bypass the agents, because some nodes and some correspondents optimise routes? */
+bool analysis_has_route_optimisation(analysis_results *results, const char *ids);
+double analysis_warm_up_s(analysis_results *results, int64_t run_id);
