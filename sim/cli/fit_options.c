@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "sim/common/say.h"
-#include "sim/fit/columns.h"
-#include "sim/fit/hour.h"
+#include "sim/fit/read/columns.h"
+#include "sim/fit/read/hour.h"
 #include "sim/scenario/shipped.h"
 #include "sim/units/measured.h"
 

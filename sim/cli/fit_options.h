@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "sim/fit/request.h"
+#include "sim/fit/read/request.h"
 
 /* The options as they were typed; each is NULL if it is absent. */
 typedef struct sim_fit_options {

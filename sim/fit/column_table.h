@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "sim/fit/texts.h"
+#include "sim/fit/read/texts.h"
 
 /* Returns the table (g_free). If there are many rows, similar ones are summarised. */
 char *sim_column_table(const sim_fit_texts *texts);

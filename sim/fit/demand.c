@@ -7,11 +7,11 @@
 
 #include "analysis/base/each.h"
 #include "analysis/base/format.h"
-#include "sim/fit/column_report.h"
-#include "sim/fit/hour_check.h"
-#include "sim/fit/series_advice.h"
-#include "sim/fit/series_report.h"
-#include "sim/fit/session_check.h"
+#include "sim/fit/check/column_report.h"
+#include "sim/fit/check/hour_check.h"
+#include "sim/fit/check/series_report.h"
+#include "sim/fit/check/session_check.h"
+#include "sim/fit/read/series_advice.h"
 
 /* For a series without sessions. Accounting data of a hotspot and the flows of a backbone both had
  * a spread of 1.0 to 1.2. */

@@ -3,9 +3,9 @@
 
 #pragma once
 
+#include "sim/fit/check/spread.h"
 #include "sim/fit/measurements.h"
 #include "sim/fit/sites.h"
-#include "sim/fit/spread.h"
 
 /* With a steady start, this is enough for the agents' estimates of their loads to settle. */
 enum { SIM_FITTED_WARM_UP_S = 90 };

@@ -4,12 +4,12 @@
 
 #include "analysis/base/each.h"
 #include "analysis/base/format.h"
-#include "sim/fit/column_report.h"
-#include "sim/fit/series_check.h"
-#include "sim/fit/series_rows.h"
-#include "sim/fit/session_check.h"
-#include "sim/fit/session_rows.h"
-#include "sim/fit/time_column.h"
+#include "sim/fit/check/column_report.h"
+#include "sim/fit/check/series_check.h"
+#include "sim/fit/check/session_check.h"
+#include "sim/fit/read/series_rows.h"
+#include "sim/fit/read/session_rows.h"
+#include "sim/fit/read/time_column.h"
 
 /* The files of one shape. They are reported together, since copies may lie in different files. */
 typedef struct shape_files {

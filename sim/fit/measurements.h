@@ -3,10 +3,10 @@
 
 #pragma once
 
-#include "sim/fit/hour.h"
-#include "sim/fit/series.h"
-#include "sim/fit/sessions.h"
-#include "sim/fit/texts.h"
+#include "sim/fit/read/hour.h"
+#include "sim/fit/read/series.h"
+#include "sim/fit/read/sessions.h"
+#include "sim/fit/read/texts.h"
 
 typedef struct sim_measurements {
     sim_measured_sessions *sessions;    /* NULL if no file has this shape */

@@ -6,7 +6,7 @@
 
 #include "analysis/base/each.h"
 #include "analysis/base/format.h"
-#include "sim/fit/titles.h"
+#include "sim/fit/read/titles.h"
 
 /* Returns the words of a title that may appear in the scenario. */
 static char *public_words(const char *gateway)

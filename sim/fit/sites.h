@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "sim/fit/series.h"
+#include "sim/fit/read/series.h"
 
 typedef struct sim_measured_site {
     char *name;                 /* It is unique, and valid as the name of a section. */

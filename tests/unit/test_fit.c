@@ -3,8 +3,8 @@
 
 #include "fit_cases.h"
 #include "sim/fit/column_table.h"
+#include "sim/fit/read/times.h"
 #include "sim/fit/scenario_text.h"
-#include "sim/fit/times.h"
 
 /* Checks the roles of the series, which follow the row of the time. */
 static void has_roles(const char *titles, sim_fit_request request, const char *roles)

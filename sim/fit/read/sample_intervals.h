@@ -1,0 +1,17 @@
+/* Finds the time for which each pending sample of a series stands. The samples must be sorted, and
+ * have different times. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "sim/fit/read/series.h"
+
+/* Returns the median time between samples, or 0. */
+double sim_samples_median_gap(const sim_throughput *series);
+/* A file is a log of events if its rows name their series, and the longest series has irregular
+ * times or numbers of rows. Returns 0 if it is not. If the times are regular, such as whole days,
+ * each row may stand for a whole step; otherwise it stands for an hour at most. */
+double sim_samples_longest_event(const sim_throughput *longest);
+/* Converts volumes to bit/s, and gives each sample its interval. In an event log, volumes with the
+ * same timestamp are added, and so are those of each second if the log has several per second.
+ * event_s: if the file is such a log, the longest time for which one row can stand; otherwise 0. */
+void sim_samples_to_rates(sim_throughput *series, double event_s, sim_repeats repeats);
