@@ -6,8 +6,8 @@ cd "$(dirname "$0")/.." || exit 3
 # Each step names its own build, and each make uses all processors.
 unset MAKEFLAGS MAKELEVEL T QUICK BUILD
 DEV=${DEV:-}
-steps=(tidy wire scenarios daemons manual sanitizers determinism releases reference approximations regress broken fuzz
-    metrics deb conda lint)
+steps=(tidy wire scenarios daemons manual sanitizers determinism releases reference approximations sizes regress broken
+    fuzz metrics deb conda lint)
 logs=build/extended verbose=1
 . tests/driver.sh
 
@@ -60,6 +60,8 @@ step_approximations() {
     as_checked all
     tests/validation/approximations.py "$program" --quick --most 12
 }
+
+step_sizes() { as_checked sizes QUICK=1; }
 
 step_regress() { as_checked regress; }
 

@@ -145,6 +145,12 @@ validate-fast: $(BINARY) $(VALIDATE)
 approximations: $(BINARY)
 	$(Q)tests/validation/approximations.py $(BINARY) --only '$(ONLY)' --seed $(or $(SEED),1)
 
+# Every built-in policy against static DHAAD, with 2 to 200 agents. QUICK=1 runs the part of CI; ONLY=regex picks policies.
+.PHONY: sizes
+sizes: $(BINARY)
+	@tests/install.sh python3
+	$(Q)tests/validation/sizes.py $(BINARY) --only '$(ONLY)' $(if $(QUICK),--quick)
+
 # Message charts: what each scenario of tests/trace must say on the wire, line by line.
 .PHONY: trace
 trace: $(BINARY)

@@ -112,7 +112,7 @@ static void name_unused_entries(sim_regress_outcome *outcome, const sim_regress_
     if (!item->old || item->skipped)
         return;
     ANALYSIS_EACH(const analysis_baseline_policy, p, item->old->policies) {
-        /* The quick suite reads no files itself, so an entry with such a hash is a user's policy. */
+        /* The quick suite reads no files itself, so an entry with this hash is a user's policy. */
         bool is_users = outcome->form == SIM_REGRESS_QUICK && *p->files_sha256;
         if (!is_users && !sim_regress_case_of(item, p->policy))
             g_ptr_array_add(outcome->unused, g_strdup_printf(
