@@ -7,7 +7,7 @@
 /* The runs whose queues still held a backlog from the start when the warm-up ended. */
 typedef struct backlog_count {
     guint runs, of_runs;
-    GArray *run_ids;            /* receives their int64_t identifiers; may be NULL */
+    GArray *run_ids;            /* receives their int64_t identifiers */
     bool has_clear_case;        /* in one of them, no burst of traffic can explain it */
 } backlog_count;
 
@@ -64,7 +64,7 @@ static void count_backlog(analysis_results *results, int64_t run_id, backlog_cou
     const bool drains_slowly = queue_range_of(queue, first, first + quarter).least >
                                queue_range_of(queue, end - quarter, end).mean + MARGIN_PACKETS;
     backlog->runs += has_drained || drains_slowly;
-    if (backlog->run_ids && (has_drained || drains_slowly))
+    if (has_drained || drains_slowly)
         g_array_append_val(backlog->run_ids, run_id);
     if (has_drained && first > 0 && queue_range_of(queue, first / 2, first).least > MARGIN_PACKETS)
         backlog->has_clear_case = true;
@@ -82,11 +82,6 @@ static backlog_count backlog_of(analysis_results *results, const char *ids, GArr
     if (2 * backlog.runs < MAX(backlog.of_runs, 3) && !backlog.has_clear_case)
         backlog.runs = 0;
     return backlog;
-}
-
-bool analysis_has_transient(analysis_results *results, const char *ids)
-{
-    return backlog_of(results, ids, NULL).runs > 0;
 }
 
 void analysis_find_transients(analysis_results *results, const char *ids, GArray *run_ids)

@@ -10,7 +10,6 @@
  * longer warm-up would only hide. */
 bool analysis_has_constant_conditions(analysis_results *results, int64_t run_id);
 
-/* Does the transient affect these replications ("1, 2") of one policy and sweep point? */
-bool analysis_has_transient(analysis_results *results, const char *ids);
-/* Appends the int64_t identifiers of the replications that it affects to `run_ids`. */
+/* Appends the int64_t identifiers of the runs that the transient affects to `run_ids`. `ids` lists
+ * the replications ("1, 2") of one policy and sweep point. */
 void analysis_find_transients(analysis_results *results, const char *ids, GArray *run_ids);
