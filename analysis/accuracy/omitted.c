@@ -5,7 +5,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/accuracy/run_loss.h"
 #include "analysis/base/format.h"
 
 typedef struct omission {
@@ -251,20 +250,6 @@ const char *analysis_omits_more(const analysis_metric_row *row, const analysis_m
                                   analysis_value_text(ANALYSIS_SHARE, less));
     }
     return NULL;
-}
-
-char *analysis_eventless_sql(const char *run_ids)
-{
-    /* A class of nodes has no count of outages, so its mean has to tell whether there were any. */
-    return g_strdup_printf(
-        "(m.value = 0 AND m.name GLOB 'failure_outage_[mp]*' AND (2 = (SELECT count(*)"
-        " FROM metric c WHERE c.run_id = m.run_id AND c.node_id IS NULL AND c.value = 0"
-        " AND c.name IN ('failure_nodes_hit', 'failure_nodes_unhurt'))"
-        " OR EXISTS (SELECT 1 FROM metric c"
-        " WHERE c.run_id = m.run_id AND c.node_id IS NULL AND c.value = 0"
-        " AND c.name = iif(instr(m.name, '@'), m.name, 'failure_outages')"
-        " AND c.name IN (SELECT name FROM metric WHERE run_id IN (%s) AND node_id IS NULL"
-        "  AND name GLOB 'failure_outage*' AND value > 0))))", run_ids);
 }
 
 bool analysis_counts_omitted(const char *name)

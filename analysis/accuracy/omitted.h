@@ -9,6 +9,10 @@
 #include "analysis/results/metrics.h"
 #include "analysis/results/results.h"
 
+/* The smallest share of the sent packets that counts as a backlog if it is still queued at the end.
+ * A short run without any backlog can end with 1 % of its packets in flight. */
+#define ANALYSIS_LEAST_BACKLOG 0.02
+
 /* The metrics of one policy. `mean` returns NAN if no run has a value of the metric. */
 typedef struct analysis_means {
     double (*mean)(const void *of, const char *name);
@@ -40,12 +44,6 @@ bool analysis_runs_understate(analysis_results *results, const analysis_runs *ru
  * "leaves more downloads unfinished (6.8 % against 1.9 %)", or NULL. Do not free it. */
 const char *analysis_omits_more(const analysis_metric_row *row, const analysis_means *better,
                                 const analysis_means *worse);
-
-/* A run without any outage records 0 as the duration of outages. Averaged with runs that had
- * outages, that 0 would shorten the mean. Returns an SQL condition on `metric m` that selects these
- * values among the runs "1, 2, 5". If none of the runs had an outage, their 0 is kept, unless the
- * failed agents served no node, so that no outage could occur. g_free. */
-char *analysis_eventless_sql(const char *run_ids);
 
 /* Do these functions read this metric? */
 bool analysis_counts_omitted(const char *name);

@@ -6,10 +6,6 @@
 
 #include "analysis/results/results.h"
 
-/* The smallest share of the sent packets that counts as a backlog if it is still queued at the end.
- * A short run without any backlog can end with 1 % of its packets in flight. */
-#define ANALYSIS_LEAST_BACKLOG 0.02
-
 /* SQL: a query for `share`, the share of its sent packets that a run had in flight at its end. */
 #define ANALYSIS_IN_FLIGHT_SHARE(run_id) \
     "SELECT total(iif(name = 'in_flight_packets', value, 0)) /" \

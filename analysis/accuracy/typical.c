@@ -2,6 +2,7 @@
 
 #include "analysis/accuracy/typical.h"
 
+#include "analysis/accuracy/omitted.h"
 #include "analysis/accuracy/run_loss.h"
 #include "analysis/base/format.h"
 #include "analysis/results/choice.h"

@@ -6,8 +6,8 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
+#include "analysis/base/error.h"
 #include "analysis/base/files.h"
-#include "analysis/results/results.h"
 
 #define MARK "Written by mip6sim, which replaces this file unless it is edited: "
 

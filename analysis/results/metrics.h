@@ -6,14 +6,11 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "analysis/base/format.h"
+
 typedef enum analysis_role {
     ANALYSIS_CONTEXT, ANALYSIS_BENEFIT, ANALYSIS_COST
 } analysis_role;
-
-typedef enum analysis_unit {
-    ANALYSIS_PLAIN, ANALYSIS_SECONDS, ANALYSIS_SHARE, ANALYSIS_BYTES, ANALYSIS_RATE,
-    ANALYSIS_SUMMED_SECONDS     /* counted in whole seconds, and so never printed in ms */
-} analysis_unit;
 
 /* Most members are explained at model_metric. */
 typedef struct analysis_metric_row {
@@ -62,7 +59,3 @@ int analysis_metric_better(const analysis_metric_row *row, double first, double 
 const char *analysis_metric_label(const analysis_metric_row *row);
 /* Label of an axis: "delay p99, s", or "loss, %" with *factor 100 for the values. g_free. */
 char *analysis_metric_axis(const analysis_metric_row *row, double *factor);
-/* "1.25 ms", "12.3 %", "44.2 kB", "12,345". */
-const char *analysis_value_text(analysis_unit unit, double value);
-/* A mean with its standard deviation: "1.25 (0.10) ms". */
-const char *analysis_value_spread(analysis_unit unit, double mean, double deviation);

@@ -8,10 +8,6 @@
 
 #define ANALYSIS_STORED_RUNS_CAVEAT "Later changes to the program's inputs are not reflected"
 
-/* SQL: the series of a row of `run`. It is "" for other policies, and for earlier releases. */
-#define ANALYSIS_SERIES \
-    "ifnull((SELECT series FROM run_program p WHERE p.run_id = run.run_id), '')"
-
 /* "2026-03-01 14:05:09 UTC" for a series, an invocation or run.started_at; g_free. */
 char *analysis_invocation_time(const char *name);
 

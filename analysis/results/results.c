@@ -2,206 +2,12 @@
 
 #include "analysis/results/results.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
-#include "analysis/results/clock.h"
-#include "analysis/results/metrics.h"
-#include "analysis/results/programs.h"
-#include "analysis/accuracy/omitted.h"
 #include "analysis/base/quantity.h"
-#include "analysis/results/setting.h"
-
-enum { APPLICATION_ID = 0x6d697036, USER_VERSION = 1 };
-
-G_DEFINE_QUARK(analysis-error-quark, analysis_error)
-
-bool analysis_bad(GError **error, const char *format, ...)
-{
-    va_list args;
-    va_start(args, format);
-    g_autofree char *text = g_strdup_vprintf(format, args);
-    va_end(args);
-    g_set_error_literal(error, ANALYSIS_ERROR, ANALYSIS_ERROR_BAD, text);
-    return false;
-}
-
-/* Does the file exist, but without permission for this user to read it? */
-static bool closed(const char *path)
-{
-    return access(path, F_OK) == 0 && access(path, R_OK) != 0;
-}
-
-static bool results_fail(GError **error, const char *path, const char *text)
-{
-    g_set_error(error, ANALYSIS_ERROR, closed(path) ? ANALYSIS_ERROR_CANNOT : ANALYSIS_ERROR_BAD,
-                "%s: %s", path, text);
-    return false;
-}
-
-static bool results_check(analysis_results *r, GError **error)
-{
-    g_autofree char *application = analysis_text(r, "PRAGMA application_id");
-    g_autofree char *version = analysis_text(r, "PRAGMA user_version");
-    if (!application || !version)
-        return results_fail(error, r->path, sqlite3_errmsg(r->db));
-    /* A file restored from sqlite3's .dump lacks both numbers. */
-    if (atoi(application) == 0 && atoi(version) == 0 && analysis_has_table(r, "run") &&
-        analysis_has_table(r, "run_param") && analysis_has_table(r, "metric"))
-        return true;
-    if (atoi(application) != APPLICATION_ID)
-        return results_fail(error, r->path, "is not a results file of mip6sim");
-    if (atoi(version) != USER_VERSION)
-        return results_fail(error, r->path, "is a results file with a different schema version");
-    return true;
-}
-
-/* Can the file be read without its write-ahead log? */
-static bool is_at_rest(const char *absolute)
-{
-    struct stat st;
-    g_autofree char *log = g_strconcat(absolute, "-wal", NULL);
-    return access(absolute, R_OK) == 0 && (stat(log, &st) != 0 || st.st_size == 0);
-}
-
-/* Does the file use a write-ahead log, according to byte 18 of its header? */
-static bool uses_log(const char *absolute)
-{
-    enum { WRITE_VERSION = 18, WITH_LOG = 2 };
-    char version = 0;
-    int fd = open(absolute, O_RDONLY | O_CLOEXEC);
-    bool read = fd >= 0 && pread(fd, &version, 1, WRITE_VERSION) == 1;
-    if (fd >= 0)
-        close(fd);
-    return read && version == WITH_LOG;
-}
-
-/* True if SQLite would have to write a log index beside the file, but the file or its folder is
- * read-only. */
-static bool only_readable(const char *absolute)
-{
-    g_autofree char *folder = g_path_get_dirname(absolute);
-    return is_at_rest(absolute) && uses_log(absolute) &&
-           (access(absolute, W_OK) != 0 || access(folder, W_OK) != 0);
-}
-
-/* Does the file system lack locks? SQLite reports that as a lock of another program. */
-static bool has_no_locks(const char *absolute)
-{
-    struct flock lock = {.l_type = F_RDLCK, .l_whence = SEEK_SET, .l_len = 1};
-    int fd = open(absolute, O_RDONLY | O_CLOEXEC);
-    bool refused = fd >= 0 && fcntl(fd, F_SETLK, &lock) != 0 && errno == ENOLCK;
-    if (fd >= 0)
-        close(fd);
-    return refused;
-}
-
-/* Even for reading, SQLite needs locks and an index file (FILE-shm), which some file systems
- * refuse. */
-static bool cannot_share(sqlite3 *db, const char *absolute)
-{
-    int rc = sqlite3_exec(db, "SELECT 1 FROM sqlite_schema", NULL, NULL, NULL) & 0xff;
-    return rc == SQLITE_IOERR || rc == SQLITE_FULL || rc == SQLITE_CANTOPEN ||
-           (rc == SQLITE_BUSY && has_no_locks(absolute));
-}
-
-/* Open the file for writing if possible: if its writer was killed, SQLite must first restore it
- * from the log. */
-static int open_results_file(const char *absolute, sqlite3 **db)
-{
-    if (!only_readable(absolute)) {
-        int rc = sqlite3_open_v2(absolute, db, SQLITE_OPEN_READWRITE, NULL);
-        if (rc != SQLITE_OK || !cannot_share(*db, absolute) || !is_at_rest(absolute))
-            return rc;
-        sqlite3_close(*db);
-    }
-    g_autofree char *escaped = g_uri_escape_string(absolute, "/", FALSE);
-    g_autofree char *uri = g_strconcat("file:", escaped, "?immutable=1", NULL);
-    return sqlite3_open_v2(uri, db, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, NULL);
-}
-
-/* Create empty temporary tables in place of those that older files lack, so that queries work. */
-static void stand_in(analysis_results *r)
-{
-    static const struct {
-        const char *name, *columns;
-    } later[] = {
-        {"sweep_point", "run_id, key, value"},
-        {"run_note", "run_id, id, subject, value, detail"},
-        {"run_program", "run_id, invocation, series"},
-        {"failure", "run_id, failure, name, node_id, kind, began_ns, ended_ns"},
-        {"outage", "run_id, failure, mn_id, direction, began_ns, ended_ns, censored"},
-        {"downtime", "run_id, mn_id, direction, cause, failure, began_ns, ended_ns, censored"},
-        {"node_service", "run_id, mn_id, node_id, began_ns, ended_ns"},
-        {"unknown_service", "run_id, mn_id, began_ns, ended_ns"},
-        {"node_load", "run_id, t_ns, mn_id, node_id, packets, bytes, stay"},
-        {"node_loss", "run_id, t_ns, mn_id, direction, node_id, cause, packets"},
-        {"stale_binding", "run_id, t_ns, node_id, bindings"},
-        {"overload", "run_id, node_id, began_ns, ended_ns, peak_load"},
-        {"forced_redirect", "run_id, t_ns, ha_id, mn_id"},
-        {"queue_drop", "run_id, t_ns, node_id, packets, bytes"},
-        {"measured_loss", "run_id, cause, packets"},
-        {"node_class", "run_id, mn_id, class"},
-        {"site", "run_id, node_id, site"},
-        {"download", "run_id, mn_id, began_ns, ended_ns, bytes, lost_packets, complete"},
-    };
-    for (size_t i = 0; i < G_N_ELEMENTS(later); i++) {
-        g_autofree char *make = g_strdup_printf("CREATE TEMP TABLE %s(%s)", later[i].name,
-                                                later[i].columns);
-        if (!analysis_has_table(r, later[i].name))
-            sqlite3_exec(r->db, make, NULL, NULL, NULL);
-    }
-}
-
-/* SQL function: a key's value as a number. `unlimited` is a very large one, other words are 0. */
-static void quantity(sqlite3_context *context, int n, sqlite3_value **values)
-{
-    (void)n;
-    double number = 0;
-    const char *text = (const char *)sqlite3_value_text(values[0]), *unit;
-    if (!text || !analysis_quantity(text, &number, &unit))
-        number = g_strcmp0(text, "unlimited") == 0 ? 1e20 : 0;
-    sqlite3_result_double(context, number);
-}
-
-static const char *why_closed(const char *absolute, int rc)
-{
-    if (access(absolute, F_OK) != 0)
-        return "there is no such results file. `mip6sim run SCENARIO` writes results/SCENARIO.db, "
-               "or the file that --out names";
-    if (g_file_test(absolute, G_FILE_TEST_IS_DIR))
-        return "is a directory: name a results file";
-    return closed(absolute) ? "permission to read it is denied" : sqlite3_errstr(rc);
-}
-
-analysis_results *analysis_results_open(const char *path, GError **error)
-{
-    g_autofree char *absolute = g_canonicalize_filename(path, NULL);
-    analysis_results *r = g_new0(analysis_results, 1);
-    r->path = g_strdup(path);
-    r->metrics = g_hash_table_new_full(g_str_hash, g_str_equal, g_free,
-                                       (GDestroyNotify)g_hash_table_unref);
-    int rc = open_results_file(absolute, &r->db);
-    sqlite3_busy_timeout(r->db, 10000);
-    bool good = rc == SQLITE_OK ? results_check(r, error)
-                                : results_fail(error, path, why_closed(absolute, rc));
-    if (good) {
-        /* Some queries read the keys of all runs in turn, so use a cache of 64 MiB instead of 2. */
-        sqlite3_exec(r->db, "PRAGMA cache_size = -65536", NULL, NULL, NULL);
-        analysis_clock_register(r->db);
-        analysis_setting_register(r->db);
-        stand_in(r);
-        sqlite3_create_function(r->db, "quantity", 1, SQLITE_UTF8, NULL, quantity, NULL, NULL);
-        return r;
-    }
-    analysis_results_close(r);
-    return NULL;
-}
+#include "analysis/results/metrics.h"
 
 void analysis_results_close(analysis_results *r)
 {
@@ -320,6 +126,20 @@ static analysis_sample query_sample(analysis_results *r, char *sql, const char *
     }
     g_free(sql);
     return analysis_sample_of((const double *)(const void *)values->data, values->len);
+}
+
+char *analysis_eventless_sql(const char *run_ids)
+{
+    /* A class of nodes has no count of outages, so its mean has to tell whether there were any. */
+    return g_strdup_printf(
+        "(m.value = 0 AND m.name GLOB 'failure_outage_[mp]*' AND (2 = (SELECT count(*)"
+        " FROM metric c WHERE c.run_id = m.run_id AND c.node_id IS NULL AND c.value = 0"
+        " AND c.name IN ('failure_nodes_hit', 'failure_nodes_unhurt'))"
+        " OR EXISTS (SELECT 1 FROM metric c"
+        " WHERE c.run_id = m.run_id AND c.node_id IS NULL AND c.value = 0"
+        " AND c.name = iif(instr(m.name, '@'), m.name, 'failure_outages')"
+        " AND c.name IN (SELECT name FROM metric WHERE run_id IN (%s) AND node_id IS NULL"
+        "  AND name GLOB 'failure_outage*' AND value > 0))))", run_ids);
 }
 
 /* GArrays of double, by the metric's name: "loss_ratio", or for an agent "load_bps ha0". */
@@ -528,9 +348,8 @@ static bool add_grouped_run(analysis_results *r, sqlite3_stmt *s, int64_t id, GP
 {
     sqlite3_reset(s);
     sqlite3_bind_int64(s, 1, id);
-    g_autofree char *text = g_strdup_printf("has no run %" G_GINT64_FORMAT, id);
     if (!analysis_row(r, s))
-        return results_fail(error, r->path, text);
+        return analysis_bad(error, "%s: has no run %" G_GINT64_FORMAT, r->path, id);
     char *key = g_strdup_printf("%s|%s|%s|%s|%s|%s", sqlite3_column_text(s, 0),
                                 sqlite3_column_text(s, 1), sqlite3_column_text(s, 2),
                                 sqlite3_column_text(s, 3), sqlite3_column_text(s, 4),

@@ -8,16 +8,8 @@
 #include <stdint.h>
 
 #include "analysis/base/each.h"
+#include "analysis/base/error.h"
 #include "analysis/stats/stats.h"
-
-#define ANALYSIS_ERROR analysis_error_quark()
-GQuark analysis_error_quark(void);
-
-/* Codes of ANALYSIS_ERROR. BAD: a request or a file is wrong; CANNOT: the system does not let
- * mip6sim read or write. */
-enum { ANALYSIS_ERROR_BAD = 2, ANALYSIS_ERROR_CANNOT = 3 };
-/* Set an error with the code BAD. Returns false. */
-bool analysis_bad(GError **error, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
 typedef struct analysis_results {
     char *path;
@@ -26,8 +18,6 @@ typedef struct analysis_results {
     GHashTable *metrics;        /* cache of analysis_metric, by analysis_runs.ids */
 } analysis_results;
 
-/* NULL with *error; its code is CANNOT if the user may not read the file. */
-analysis_results *analysis_results_open(const char *path, GError **error);
 void analysis_results_close(analysis_results *results);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_results, analysis_results_close)
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, sqlite3_finalize)
@@ -51,6 +41,10 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, sqlite3_finalize)
     " AND key IN ('scenario.decision-seed', 'scenario.traffic-seed')), ''))"
 #define ANALYSIS_REPLICATION "(" ANALYSIS_SEEDS " || ', replication ' || replication)"
 
+/* SQL: the series of a row of `run`. It is "" for other policies, and for earlier releases. */
+#define ANALYSIS_SERIES \
+    "ifnull((SELECT series FROM run_program p WHERE p.run_id = run.run_id), '')"
+
 /* Runs of one configuration, such as its replications: one column of a table. */
 typedef struct analysis_runs {
     const char *scenario, *policy;
@@ -65,6 +59,12 @@ GPtrArray *analysis_group_runs(analysis_results *results, const int64_t *run_ids
 
 /* run_ids for SQL's IN (): "1, 2, 3"; g_free. */
 char *analysis_ids(const GArray *run_ids);
+
+/* A run without any outage records 0 as the duration of outages. Averaged with runs that had
+ * outages, that 0 would shorten the mean. Returns an SQL condition on `metric m` that selects these
+ * values among the runs "1, 2, 5". If none of the runs had an outage, their 0 is kept, unless the
+ * failed agents served no node, so that no outage could occur. g_free. */
+char *analysis_eventless_sql(const char *run_ids);
 
 /* A metric over these runs, of a whole run or of an agent. Runs without a value do not count. */
 analysis_sample analysis_metric(analysis_results *results, const analysis_runs *runs,

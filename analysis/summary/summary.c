@@ -15,6 +15,7 @@
 #include "analysis/results/losses.h"
 #include "analysis/accuracy/omitted.h"
 #include "analysis/load/samples.h"
+#include "analysis/results/open.h"
 #include "analysis/results/scale_label.h"
 
 enum {

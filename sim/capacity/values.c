@@ -4,6 +4,8 @@
 
 #include <math.h>
 
+#include "analysis/results/open.h"
+
 
 const capacity_link_kind capacity_link_kinds[CAPACITY_N_LINK_KINDS] = {
     {"backhaul_load", "site"}, {"home_link_load", "home-link"}, {"access_load", "access"},

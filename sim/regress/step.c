@@ -4,6 +4,7 @@
 
 #include "analysis/base/files.h"
 #include "analysis/notes/collect.h"
+#include "analysis/results/open.h"
 #include "sim/common/progress.h"
 #include "sim/common/say.h"
 #include "sim/regress/provenance.h"

@@ -10,6 +10,7 @@
 
 #include "analysis/regress/baseline_private.h"
 #include "analysis/compare/compare.h"
+#include "analysis/results/open.h"
 #include "sim/record/record.h"
 #include "scratch.h"
 

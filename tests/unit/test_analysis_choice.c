@@ -7,6 +7,7 @@
 
 #include "analysis/plot/plot.h"
 #include "analysis/results/choice.h"
+#include "analysis/results/open.h"
 #include "analysis/results/versions.h"
 #include "compare_runs.h"
 #include "effort.h"

@@ -7,6 +7,7 @@
 
 #include "analysis/plot/plot.h"
 #include "analysis/report/report.h"
+#include "analysis/results/open.h"
 #include "analysis/summary/summary.h"
 #include "scratch.h"
 #include "sim/record/record.h"

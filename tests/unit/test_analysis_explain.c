@@ -5,6 +5,7 @@
 #include <math.h>
 
 #include "analysis/explain/explain.h"
+#include "analysis/results/open.h"
 #include "scratch.h"
 #include "sim/record/record.h"
 

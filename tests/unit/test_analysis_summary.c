@@ -10,6 +10,7 @@
 #include <sqlite3.h>
 
 #include "analysis/results/losses.h"
+#include "analysis/results/open.h"
 #include "analysis/summary/summary.h"
 #include "models/base/net.h"
 #include "scratch.h"
