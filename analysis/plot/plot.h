@@ -1,8 +1,5 @@
 /* Figures of a results file, drawn by gnuplot. `mip6sim plot` keeps the commands (.gp) and the data
  * (.dat) beside the pictures, so that users can change their style.
- *
- * To add a figure, write one file with an analysis_figure, and give it a row in plot.c.
- * figure_outages.c is a short example; plot_draw.h has the functions to draw with.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -20,10 +17,6 @@ typedef struct analysis_figure {
     bool on_request;            /* drawn only if --figure names it */
     bool over_time;             /* its x axis is time, see analysis_plot_window */
 } analysis_figure;
-
-/* Both may return NULL. "sweep" is another name of "peak-to-mean", which draws any metric. */
-const analysis_figure *analysis_figure_at(size_t i);
-const analysis_figure *analysis_figure_find(const char *name);
 
 typedef enum analysis_format { ANALYSIS_SVG, ANALYSIS_PNG, ANALYSIS_PDF } analysis_format;
 

@@ -5,6 +5,7 @@
 #include <gio/gio.h>
 #include <string.h>
 
+#include "analysis/figures/figures.h"
 #include "analysis/results/clock.h"
 #include "analysis/explain/explain.h"
 #include "analysis/base/files.h"

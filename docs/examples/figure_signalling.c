@@ -2,7 +2,7 @@
  * and `mip6sim plot FILE.db --figure signalling` draws it.
  *
  * To use it, copy this file to analysis/figures/ and
- * add `X(signalling)` to `FIGURES` in `analysis/plot/plot.c`.
+ * add `X(signalling)` to `FIGURES` in `analysis/figures/figures.c`.
  *
  * SPDX-License-Identifier: GPL-3.0-or-later */
 

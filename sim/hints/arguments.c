@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "analysis/figures/figures.h"
 #include "analysis/plot/plot.h"
 #include "mip6.h"
 #include "models/measure/metric.h"

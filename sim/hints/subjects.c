@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
+#include "analysis/figures/figures.h"
 #include "analysis/notes/catalogue.h"
 #include "analysis/plot/plot.h"
 #include "analysis/results/losses.h"

@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/figures/figures.h"
 #include "analysis/plot/plot.h"
 #include "analysis/report/report.h"
 #include "analysis/results/open.h"
