@@ -10,13 +10,14 @@ scratch=$(mktemp -d)
 declare -A started=()
 trap 'rm -rf "$scratch"; kill -- "${started[@]/#/-}" 2>/dev/null' EXIT
 
-# run_step NAME: keeps its output in its log, and its exit code and times in files of $scratch.
-run_step() {
+# run_step NAME: keeps its output in its log, and its exit code and times in files of $scratch. It is a subshell, so
+# that its CPU time excludes the steps that end beside it.
+run_step() (
     local name=$1 work=$scratch/$1 TIMEFORMAT='%0R %0U %0S'
     mkdir -p "$work"
     { time (set -e; "step_$name") 2>&1 | tee "$logs/$name.log"; } 2>"$scratch/$name.time"
     echo "${PIPESTATUS[0]}" >"$scratch/$name.code"
-}
+)
 
 # start NAME [NICENESS]: runs the step beside the others, in a process group of its own, which ends as a whole.
 start() {
@@ -76,8 +77,8 @@ finish() {
 conclude() {
     local name
     for name in "${failed_steps[@]}"; do
-        printf '\n%s FAILED. The end of %s, without the tests that passed:\n' "$name" "$logs/$name.log"
-        grep -av '^ok ' "$logs/$name.log" | tail -n 40 | sed 's/^/    /'
+        printf '\n%s FAILED. The end of %s, without passed and skipped tests:\n' "$name" "$logs/$name.log"
+        grep -avE '^(ok |skipped)' "$logs/$name.log" | tail -n 40 | sed 's/^/    /'
     done
     [ -z "$verbose" ] || printf '%s\n' '' "${summary[@]}"
     printf '%d passed, %d failed, %d skipped\n' $all_passed $all_failed $all_skipped

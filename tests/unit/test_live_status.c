@@ -25,6 +25,10 @@ static bool ask_in_vain(const char *name)
 /* Monitoring asks a suspended daemon again and again: the client must not wait for ever. */
 Test(live_status, a_suspended_daemon_that_was_asked_often, .timeout = 20)
 {
+    /* The socket of a user other than root goes here, and that user may have no home directory. */
+    g_autofree char *runtime = g_dir_make_tmp("mip6-status-XXXXXX", NULL);
+    g_autofree char *sockets = g_build_filename(runtime, "mip6", NULL);
+    g_setenv("XDG_RUNTIME_DIR", runtime, TRUE);
     g_autofree char *name = g_strdup_printf("test-status-%d", (int)getpid());
     live_status *s = live_status_new(name, NULL, NULL, NULL);
     cr_assert_not_null(s);
@@ -32,4 +36,6 @@ Test(live_status, a_suspended_daemon_that_was_asked_often, .timeout = 20)
         continue;
     cr_assert_eq(live_status_ask(name, LIVE_TEXT), 3);
     live_status_free(s);
+    rmdir(sockets);
+    rmdir(runtime);
 }
