@@ -17,9 +17,17 @@ if ! git rev-parse -q --verify "$since^{commit}" >/dev/null; then
     exit 1
 fi
 
+# The present names of the files of that commit. Renames are followed from commit to commit, because a file that was
+# both moved and much changed no longer resembles its original.
+older=$({ git ls-tree -r --name-only "$since"
+    git log --reverse --topo-order -M --diff-filter=R --name-status --format= "$since..HEAD"
+    git diff -M --diff-filter=R --name-status HEAD
+} | awk -F'\t' 'NF == 1 {old[$1]} NF == 3 && $2 in old {delete old[$2]; old[$3]} END {for (f in old) print f}' | sort)
+
 # added PATHSPEC...: the files that are new since that commit, including those not yet known to git.
 added() {
-    { git diff --diff-filter=A --name-only "$since" -- "$@"; git ls-files --others --exclude-standard -- "$@"; } | sort
+    { git diff --diff-filter=A --name-only "$since" -- "$@"; git ls-files --others --exclude-standard -- "$@"; } |
+        sort | comm -23 - <(echo "$older")
 }
 selected() {
     if [ -n "${QUICK:-}" ] && git rev-parse -q --verify HEAD~10 >/dev/null; then

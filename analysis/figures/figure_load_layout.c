@@ -1,12 +1,12 @@
 /* Arranges and labels the panels of the load distribution. The columns stand side by side in rows,
- * and in a sweep those of one point stay together. See figure_load.h.
+ * and in a sweep those of one point stay together. See figure_load_private.h.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include <math.h>
 #include <string.h>
 
 #include "analysis/base/format.h"
-#include "analysis/figures/figure_load.h"
+#include "analysis/figures/figure_load_private.h"
 
 /* In pixels. */
 enum { LINE = ANALYSIS_LINE, GAP = 10, BAND = 18, LONGEST_UPRIGHT = 150, LEAST_WIDTH = 100 };

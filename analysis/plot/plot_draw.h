@@ -91,7 +91,7 @@ const analysis_runs *analysis_plot_group(const analysis_plot *plot, guint group)
 const analysis_series *analysis_plot_series(const analysis_plot *plot, guint group);
 /* Leave the shares of lost and queued packets out of the labels, where they explain nothing. */
 void analysis_plot_plain_labels(analysis_plot *plot);
-/* The run that stands for a group (base/typical.h). If it has several, a note says which. */
+/* The run that stands for a group (accuracy/typical.h). If it has several, a note says which. */
 int64_t analysis_plot_run(analysis_plot *plot, guint group);
 /* These runs of all groups, for SQL's IN (). g_free. */
 char *analysis_plot_run_ids(analysis_plot *plot);

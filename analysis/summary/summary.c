@@ -672,7 +672,7 @@ static void summarise_text(analysis_results *r, const GPtrArray *all, const anal
     else if (has_tables)
         put_in_parts(&whole, put_summary_table);
     analysis_marks_legend(out->str, out);
-    analysis_summary_remarks(r, all_ids, style, out);
+    analysis_summary_notes(r, all_ids, style, out);
 }
 
 char *analysis_summary(const char *path, const int64_t *run_ids, size_t n,

@@ -13,5 +13,5 @@ char *analysis_summary(const char *path, const int64_t *run_ids, size_t n,
 /* All runs of these groups (analysis_runs) as JSON, each by itself, without means. */
 void analysis_summary_json(analysis_results *results, const GPtrArray *groups, GString *out);
 /* Appends everything that follows the tables. `ids` lists all runs, also the incomplete ones. */
-void analysis_summary_remarks(analysis_results *results, const char *ids,
-                              const analysis_style *style, GString *out);
+void analysis_summary_notes(analysis_results *results, const char *ids,
+                            const analysis_style *style, GString *out);

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 
 #include "analysis/base/each.h"
-#include "analysis/results/results.h"
+#include "analysis/base/error.h"
 #include "models/config/config.h"
 #include "models/config/oracle_policy.h"
 #include "sim/policy_loader/policy_program.h"

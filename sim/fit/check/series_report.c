@@ -6,7 +6,6 @@
 
 #include "analysis/base/each.h"
 #include "analysis/base/format.h"
-#include "analysis/results/metrics.h"
 #include "sim/common/say.h"
 #include "sim/fit/read/series_advice.h"
 #include "sim/fit/read/titles.h"

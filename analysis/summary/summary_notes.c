@@ -18,8 +18,8 @@ static const char *breakdown_words(analysis_results *r, const char *ids)
     return sites ? ", also by site" : "";
 }
 
-void analysis_summary_remarks(analysis_results *r, const char *ids, const analysis_style *style,
-                              GString *out)
+void analysis_summary_notes(analysis_results *r, const char *ids, const analysis_style *style,
+                            GString *out)
 {
     if (!g_str_has_suffix(out->str, "\n\n"))
         g_string_append_c(out, '\n');

@@ -1,5 +1,5 @@
-/* What figure_load.c, which reads and draws the bars, shares with figure_load_layout.c, which
- * arranges and labels the panels. Other files do not include this one.
+/* What the files of the load distribution share. figure_load.c reads the loads,
+ * figure_load_layout.c arranges and labels the panels, and figure_load_bars.c draws the bars.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -29,6 +29,17 @@ typedef struct load_figure {
     load_column *columns;       /* by group */
     guint n;
 } load_figure;
+
+static inline bool has_bar(const analysis_rank *r)
+{
+    return r->in_service > 0 && r->values[ANALYSIS_RANKED_LOAD].n > 0;
+}
+
+/* What a load of the pool is multiplied by on the y axis. */
+static inline double axis_factor(const load_figure *f, const analysis_pool *pool)
+{
+    return f->relative ? 100 : f->scale.factor * (pool->capacity_bps > 0 ? pool->capacity_bps : 1);
+}
 
 /* Draws the bars of one period into the last panel. */
 void analysis_load_put_bars(analysis_plot *plot, const load_figure *figure,

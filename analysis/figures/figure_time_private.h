@@ -1,4 +1,4 @@
-/* What figure_time.c shares with figure_time_lanes.c. Other files do not include this one.
+/* What the files figure_time*.c share.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -33,13 +33,29 @@ typedef struct agents {
 
 enum { PANEL_GAP = 10 };        /* pixels between a panel and the next heading */
 
-/* ---- figure_time.c ------------------------------------------------------------------------ */
+static inline double sample_value(const series *s, const analysis_load_sample *sample)
+{
+    return (double)(s->lanes ? sample->queue_packets : sample->nodes);
+}
+
+/* With `failed`, tells if the agent ever fails or drains; otherwise, if it joins late. */
+static inline bool has_absence(const analysis_agent_samples *agent, bool failed)
+{
+    ANALYSIS_EACH_IN(const analysis_absence, away, agent->absences)
+        if (away->failed == failed)
+            return true;
+    return false;
+}
+
+/* ---- figure_time_agents.c ----------------------------------------------------------------- */
 
 /* NULL if the run of group g does not have the agent. */
 const analysis_agent_samples *analysis_time_agent(const agents *a, guint g, guint agent);
 /* Choose the agents that have a name in the n panels from `first` on. */
 void analysis_time_choose_agents(analysis_plot *p, const series *s, agents *a, guint first,
                                  guint n);
+/* Length of the buckets into which the samples of a long run are grouped; 0: draw each sample. */
+double analysis_time_bucket_s(const series *s, const analysis_agent_samples *agent);
 /* Append the data block of agent i in group g, and raise *most to its largest value. Returns the
  * number of samples. */
 int analysis_time_put_samples(analysis_plot *p, const series *s, const agents *a, guint g, guint i,
