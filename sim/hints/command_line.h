@@ -34,8 +34,6 @@ char *sim_hint_as_key(const char *option, const char *name, const char *value);
 const GOptionEntry *sim_hint_option_for(const sim_syntax *command, const char *word);
 /* How to get what an unknown option, given with its dashes, was meant to do; or NULL. */
 const char *sim_hint_substitute(const sim_syntax *command, const char *option);
-/* Does the value begin with a quote that the shell does not remove, such as “? */
-bool sim_hint_has_typographic_quote(const char *value);
 /* Print a warning for each part of a valid command line that will not do what it suggests. */
 void sim_hint_doubts(const sim_command_line *line);
 

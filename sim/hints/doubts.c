@@ -38,25 +38,6 @@ static void doubt_repetition(const sim_command_line *line, const sim_word *word)
         }
 }
 
-/* The name of a file or directory neither chooses a format nor switches anything on. */
-static void doubt_path(const sim_word *word)
-{
-    const char *name = word->option->long_name, *kind = word->option->arg_description;
-    if (g_strcmp0(kind, "DIR") == 0 &&
-        g_regex_match_simple("^(true|false|on|off|yes|no|0|1)$", word->value, G_REGEX_RAW, 0))
-        WARN("--%s %s: this option names a directory, and is not a switch. Give a name, or omit "
-             "the option", name, word->value);
-    if (!g_regex_match_simple("\\.(csv|tsv|json|txt|tex|html|xlsx|pdf|png|svg|pcap|pcapng|zip)$",
-                              word->value, G_REGEX_CASELESS | G_REGEX_RAW, 0))
-        return;
-    if (g_strcmp0(kind, "DB") == 0 || strcmp(name, "db") == 0)
-        WARN("--%s %s: this option names an SQLite file, so give it the ending .db. `mip6sim "
-             "export DB --csv DIR` writes CSV, and `> FILE` saves what is printed", name,
-             word->value);
-    else if (g_strcmp0(kind, "DIR") == 0)
-        WARN("--%s %s: this option names a directory, so omit the ending", name, word->value);
-}
-
 /* The parser ignores the value of `--quiet=false` or `--json=out.json`. */
 static void doubt_value_of_flag(const sim_word *word)
 {
@@ -81,28 +62,6 @@ static void doubt_option_as_value(const sim_syntax *command, const sim_word *wor
                             : o->short_name && value[1] == o->short_name && value[2] == '\0')
             WARN("`%s` was read as the value of %s: write %s %s %s", value, word->text, word->text,
                  kind ? kind : "NAME", value);
-}
-
-bool sim_hint_has_typographic_quote(const char *value)
-{
-    return g_regex_match_simple("^(“|”|„|‘|’)", value, G_REGEX_RAW, 0);
-}
-
-/* Only a reason is free text, in which such a quote is usual. */
-static void doubt_typographic_quotes(const sim_word *word)
-{
-    const char *name = word->option->long_name;
-    if (strcmp(name, "reason") != 0 && sim_hint_has_typographic_quote(word->value))
-        WARN("--%s: the typographic quotes of `%s` are part of the value: write straight ones, as "
-             "in '...'", name, word->value);
-}
-
-static void doubt_picture_format(const sim_syntax *command, const sim_word *word)
-{
-    if (strcmp(command->name, "plot") == 0 && strcmp(word->option->long_name, "out") == 0 &&
-        g_regex_match_simple("\\.(jpe?g|gif|eps|tiff?|bmp)$", word->value, G_REGEX_RAW, 0))
-        WARN("--out %s: this names a directory, since the format is unknown. For one picture, end "
-             "the name in .svg, .png or .pdf", word->value);
 }
 
 /* The name `haha` sets `placement` of [system], and --policy takes precedence over --set. */
@@ -155,10 +114,7 @@ void sim_hint_doubts(const sim_command_line *line)
             continue;
         }
         doubt_option_as_value(line->command, word);
-        doubt_typographic_quotes(word);
-        doubt_picture_format(line->command, word);
         doubt_repetition(line, word);
-        doubt_path(word);
         doubt_policies(line, word);
     }
     if (is_on_line(line, "json", NULL) && is_on_line(line, "latex", NULL))

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "mip6.h"
 #include "models/config/config.h"
 #include "sim/common/say.h"
 #include "sim/hints/command_line.h"
@@ -225,8 +224,6 @@ static char *unknown_option_hint(const sim_command_line *line, const char *optio
     if (setting && g_str_has_prefix(option, "--"))
         return setting;
     g_autofree char *guess = setting ? setting : guess_option(line, name, value);
-    if (!guess && takes_settings(line))
-        guess = g_strdup(sim_hint_key_substitute(name));
     return guess_and_help(line, guess);
 }
 
@@ -262,111 +259,6 @@ static char *refuse_bare_key(const sim_word *word)
                                     option, word->value, as_key) : NULL;
 }
 
-/* As in `--policy fair:haha`: a colon introduces a profile, and a plus sign a redundancy system. */
-static char *refuse_system_as_profile(const sim_word *word)
-{
-    if (!g_str_has_prefix(word->option->long_name, "polic"))
-        return NULL;
-    g_autoptr(GRegex) regex = g_regex_new("(^|,)([\\w-]+(:\\w+)?):(haha|active-standby)(?=$|[,:])",
-                                          G_REGEX_RAW, 0, NULL);
-    g_autofree char *repaired = g_regex_replace(regex, word->value, -1, 0, "\\1\\2+\\4", 0, NULL);
-    if (!repaired || strcmp(repaired, word->value) == 0)
-        return NULL;
-    return g_strdup_printf("a redundancy system follows a plus sign: write --%s %s",
-                           word->option->long_name, sim_cli_quote(repaired));
-}
-
-/* As in `--policy fair/hybrid`, which would be taken for a file. */
-static char *refuse_policy_separator(const sim_syntax *command, const sim_word *word)
-{
-    if (!g_str_has_prefix(word->option->long_name, "polic") ||
-        !sim_syntax_option(command, "policies") || g_file_test(word->value, G_FILE_TEST_EXISTS))
-        return NULL;
-    g_auto(GStrv) names = g_regex_split_simple("\\s*[/;|]\\s*", word->value, G_REGEX_RAW, 0);
-    for (char **name = names; *name; name++) {
-        g_autofree char *head = g_strndup(*name, strcspn(*name, ":+"));
-        if (!mip6_policy_find(head))
-            return NULL;
-    }
-    g_autofree char *list = g_strjoinv(",", names);
-    return g_strv_length(names) < 2 ? NULL
-        : g_strdup_printf("commas separate policies: write --policies %s", sim_cli_quote(list));
-}
-
-/* As in `--policy hybrid:margin=5%` or `--policy 'hybrid(margin=5%)'`. A redundancy system, which
- * follows a plus sign, may have a setting. */
-static char *refuse_policy_parameter(const sim_syntax *command, const sim_word *word)
-{
-    g_auto(GStrv) parts = g_regex_split_simple(
-        "^([\\w:-]+?)[:,(\\[{ ]([\\w-]+)\\s*=\\s*([^,)\\]}]+).*$", word->value, G_REGEX_RAW, 0);
-    if (!g_str_has_prefix(word->option->long_name, "polic") || g_strv_length(parts) < 4 ||
-        !sim_syntax_option(command, "set"))
-        return NULL;
-    g_autofree char *head = g_strndup(parts[1], strcspn(parts[1], ":"));
-    g_autofree char *setting = g_strdup_printf("policy.%s=%s", parts[2], parts[3]);
-    return !mip6_policy_find(head) ? NULL
-        : g_strdup_printf("the parameters of a policy are keys of [policy]: write --policy %s "
-                          "--set %s", parts[1], sim_cli_quote(setting));
-}
-
-/* As in `new x.ini --policy fair,hybrid`. */
-static char *refuse_policy_list(const sim_syntax *command, const sim_word *word)
-{
-    if (strcmp(word->option->long_name, "policy") != 0 || sim_syntax_option(command, "policies") ||
-        !strchr(word->value, ',') || strchr(word->value, '/'))
-        return NULL;
-    return g_strdup_printf("--policy takes one policy here. To run several, write `mip6sim compare "
-                           "FILE --policies %s`", sim_cli_quote(word->value));
-}
-
-/* As in `--set traffic.load:80%`. */
-static char *refuse_colon_setting(const sim_word *word)
-{
-    if (strcmp(word->option->long_name, "set") != 0 || strchr(word->value, '=') ||
-        !g_regex_match_simple("^[^:]+\\.[\\w-]+:.", word->value, G_REGEX_RAW, 0))
-        return NULL;
-    g_autofree char *repaired = g_strdup(word->value);
-    *strchr(repaired, ':') = '=';
-    return g_strdup_printf("--set: `%s` is not of the form `section.key=value`: write --set %s",
-                           word->value, sim_cli_quote(repaired));
-}
-
-/* The shell passes typographic quotes on, and splits the value at its blanks. No key begins with
- * one, but a path or a title may, so doubts.c only warns of the other options. */
-static char *refuse_typographic_quotes(const sim_word *word)
-{
-    if (!g_regex_match_simple("^(set|vary|where|require)$", word->option->long_name, G_REGEX_RAW,
-                              0) || !sim_hint_has_typographic_quote(word->value))
-        return NULL;
-    return g_strdup_printf("--%s: `%s` has typographic quotes: write straight ones, as in '...'",
-                           word->option->long_name, word->value);
-}
-
-/* The bounds of `--vary capacity=1..10` lack a unit, which the error would tell only next time. */
-static char *add_range_hint(char *error, const sim_word *word)
-{
-    g_autofree char *first = error;
-    const bool lacks_units = g_regex_match_simple("=\\s*[\\d.]+\\s*\\.\\.", word->value,
-                                                  G_REGEX_RAW, 0) && !strstr(first, "count=");
-    return g_strconcat(first, lacks_units ? ". If the key has a unit, give it to both bounds and "
-                       "to a step, as in '1 Mbit/s .. 10 Mbit/s step 1 Mbit/s'" : "", NULL);
-}
-
-static char *refuse_value(const sim_syntax *command, const sim_word *word)
-{
-    char *error = refuse_typographic_quotes(word);
-    if (error)
-        return error;
-    error = refuse_bare_key(word);
-    if (error)
-        return add_range_hint(error, word);
-    error = refuse_colon_setting(word);
-    error = error ? error : refuse_policy_parameter(command, word);
-    error = error ? error : refuse_policy_list(command, word);
-    error = error ? error : refuse_policy_separator(command, word);
-    return error ? error : refuse_system_as_profile(word);
-}
-
 char *sim_hint_options(const sim_command_line *line)
 {
     char *error = NULL;
@@ -379,7 +271,7 @@ char *sim_hint_options(const sim_command_line *line)
         else if (word->option->arg == G_OPTION_ARG_NONE)
             continue;
         else if (word->value)
-            error = refuse_value(line->command, word);
+            error = refuse_bare_key(word);
         else
             error = g_strdup_printf("Missing argument for %s: write %s %s", word->text, word->text,
                                     word->option->arg_description ? word->option->arg_description

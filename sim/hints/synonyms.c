@@ -85,7 +85,7 @@ const sim_synonym sim_synonyms[] = {
     {"buffer buffers buffersize queue queuesize queuelength qlen maxsize maxpackets packetcapacity "
      "framecapacity maxqueue", "queue-limit peak_queue_packets queue"},
     {"maxbytes datacapacity", "queue-limit-bytes"},
-    {"latency rtt lag propagationdelay", "delay"},
+    {"latency lag propagationdelay", "delay"},
     {"errorrate per plr packeterrorrate packetloss lossrate droprate drop drops dropped pdr",
      "loss loss_ratio"},
     {"type typename kind model protocol", "model kind figure policy.name"},

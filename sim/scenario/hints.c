@@ -8,7 +8,7 @@
 #include "sim/scenario/repair.h"
 #include "sim/scenario/value.h"
 
-enum { FEW_KEYS = 16, FEW_MENTIONS = 3 };
+enum { FEW_KEYS = 16 };
 
 G_GNUC_PRINTF(1, 2)
 static const char *hint_text(const char *format, ...)
@@ -80,64 +80,8 @@ GPtrArray *sim_key_paths(const sim_group *const *groups, size_t n_groups)
     return paths;
 }
 
-/* For a name that is joined to its section, as in [traffic.video], [home-agent1] or
- * `home-agents[0].capacity`; otherwise NULL. */
-static const char *joined_name_hint(const sim_request *request, const char *word)
+const char *sim_hint_section(const sim_request *request, const char *word)
 {
-    g_auto(GStrv) parts = g_regex_split_simple(
-        "^([a-z-]*[a-z])(?:[.:_\\[]([\\w-]+)\\]?|-?(\\d+))$", word, G_REGEX_RAW, 0);
-    if (g_strv_length(parts) < 3)
-        return NULL;
-    const char *name = *parts[2] ? parts[2] : parts[3];
-    const bool is_agent = g_regex_match_simple("^(ha|(home-)?agents?)$", parts[1], G_REGEX_RAW, 0);
-    const sim_group *group = sim_scenario_group(request->groups, request->n_groups,
-                                                is_agent ? "home-agent" : parts[1]);
-    if (!group || !group->named)
-        return NULL;
-    return hint_text("; did you mean [%s %s%s]? A blank precedes the name", group->name,
-                     is_agent && g_ascii_isdigit(*name) ? "ha" : "", name);
-}
-
-/* For a model or policy in place of its section, as [hybrid]; otherwise NULL. */
-static const char *variant_section_hint(const sim_request *request, const char *word)
-{
-    for (size_t i = 0; i < request->n_groups; i++) {
-        const sim_group *group = request->groups[i];
-        for (size_t v = 0; v < group->n_variants; v++)
-            if (strcmp(variant_head(group->variants[v].name), word) == 0)
-                return hint_text("; its keys belong in [%s], with `%s = %s`", group->name,
-                                 group->select, word);
-    }
-    return NULL;
-}
-
-const char *sim_hint_section(const sim_request *request, const char *word, const char *name)
-{
-    if (g_ascii_strcasecmp(word, "Config") == 0 && *name)
-        return ": a file holds one scenario. For a variant, write another file that begins with "
-               "`include = FILE`";
-    if (g_regex_match_simple("^ha\\d+$", word, G_REGEX_RAW, 0))
-        return hint_text("; did you mean [home-agent %s]?", word);
-    if (g_regex_match_simple("^(mn\\d+|(mobile-)?node[.\\[\\d].*)$", word, G_REGEX_RAW, 0) ||
-        (*name && g_regex_match_simple("^(mobile-)?node$", word, G_REGEX_RAW, 0)))
-        return "; single nodes have no section. Define a class with [nodes NAME] and `count = 1`, "
-               "and give it traffic with `class = NAME` in a [traffic NAME]";
-    if (*name && g_regex_match_simple("^((node-?)?(class|group|type)|users|ues)$", word,
-                                      G_REGEX_CASELESS | G_REGEX_RAW, 0))
-        return hint_text("; for a class of nodes, write [nodes %s]", name);
-    if (g_regex_match_simple("^(links?|channels?|network|topology|core|routers?|backbone)$", word,
-                             G_REGEX_CASELESS | G_REGEX_RAW, 0))
-        return "; the topology is fixed. [home-agents] and [mobile-nodes] set its size, and "
-               "[access], [home-link], [correspondents] and [site NAME] the rate and delay of its "
-               "links (see `mip6sim list keys`)";
-    const char *hint = joined_name_hint(request, word);
-    hint = hint ? hint : variant_section_hint(request, word);
-    if (hint)
-        return hint;
-    if (!*name && g_regex_match_simple("^(gw|gateway|upf|lma|vpn|anchor)[_-]?\\d+$", word,
-                                       G_REGEX_CASELESS | G_REGEX_RAW, 0))
-        return hint_text("; if that is the name of an agent, write [home-agent %s]. `mip6sim list "
-                         "keys` has all sections", word);
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (size_t i = 0; i < request->n_groups; i++)
         g_ptr_array_add(names, (gpointer)request->groups[i]->name);
@@ -166,69 +110,6 @@ static const char *keys_elsewhere_text(const char *key, const GPtrArray *paths)
                                (int)(dot - path), path);
     }
     return hint_text("%s?", text->str);
-}
-
-const char *sim_hint_key_substitute(const char *key)
-{
-    static const char *const substitutes[][2] = {
-        {"include|import|extends",
-         "in a scenario, `include = FILE` must precede the first section"},
-        {"aqm|qdisc|red|codel|scheduler|(queue-?)?disc(ipline)?|queue-?(type|policy|model)",
-         "queues are first-in first-out and drop at the tail; `queue-limit` sets their size"},
-        {"failure|crash(es)?",
-         "an agent fails with `fail = 30 s` in its own section, such as [home-agent ha0]; "
-         "`failure` there selects the kind of failure"},
-        {"mtbf|mttf|mttr|failure-?(rate|probability)",
-         "failures are not random: give their times, as `fail = 30 s` and `recover = 60 s` in "
-         "[home-agent ha0]"},
-        {"area(-?size)?|bounds|playground.*|constraintArea.*",
-         "`width` and `height` in [access] set the area"},
-        {"metrics?|(scalar|vector)-recording",
-         "every metric is recorded; `mip6sim compare --metric NAME` selects one"},
-        {"out(put)?(-?(file|dir))?|results?(-?(file|dir))?|output-(scalar|vector)-file",
-         "the option --out FILE.db names the results file"},
-        {"weights?|capacities",
-         "give each agent its own `capacity` in a section [home-agent NAME], such as ha0"},
-        {"rtt|round-?trip(-?(time|delay))?",
-         "`delay` in [access], [correspondents] or [site NAME] is one way, so give half"},
-        {"csv|output-?format", "results are an SQLite file, and `mip6sim export` writes CSV"},
-        {"jobs|threads|workers", "the option --jobs N sets the number of parallel runs"},
-    };
-    for (size_t i = 0; i < G_N_ELEMENTS(substitutes); i++)
-        if (g_regex_match_simple(hint_text("^(%s)$", substitutes[i][0]), key,
-                                 G_REGEX_CASELESS | G_REGEX_RAW, 0))
-            return hint_text("; %s", substitutes[i][1]);
-    return NULL;
-}
-
-static bool mentions_all(const sim_key *key, char **words)
-{
-    g_autofree char *text = g_strconcat(key->name, " ", key->help, NULL);
-    for (; *words; words++) {
-        g_autofree char *escaped = g_regex_escape_string(*words, -1);
-        g_autofree char *pattern = g_strconcat("\\b", escaped, NULL);
-        if (!g_regex_match_simple(pattern, text, G_REGEX_CASELESS | G_REGEX_RAW, 0))
-            return false;
-    }
-    return true;
-}
-
-/* Names the keys of the section whose help has the words of an unknown key, if they are few and not
- * suggested anyway; otherwise "". */
-static const char *mentions_hint(const sim_section *section, const char *key)
-{
-    g_auto(GStrv) words = g_strsplit_set(key, "-_", -1);
-    g_autoptr(GPtrArray) all = key_names_of(section->group, section->variant);
-    g_autoptr(GPtrArray) near = sim_nearest_names(key, all, SIM_NEAR_ANY);
-    g_autoptr(GPtrArray) names = g_ptr_array_new();
-    for (size_t i = 0; strlen(key) > 2 && i < sim_section_n_keys(section); i++) {
-        const sim_key *other = sim_section_key(section, i);
-        if (*other->def != '!' && mentions_all(other, words) &&
-            !g_ptr_array_find(near, other->name, NULL))
-            add_once(names, other->name);
-    }
-    return names->len == 0 || names->len > FEW_MENTIONS ? ""
-        : hint_text(". The help of %s mentions `%s`", sim_names_text(names), key);
 }
 
 /* Returns the key of this section, in any of its variants, that the user probably meant; or NULL.
@@ -289,11 +170,8 @@ static const char *nearest_key_hint(const sim_request *request, const sim_sectio
         return sim_nearest_hint(key, names);
     if (length_for_end_hint(names, key))
         return length_for_end_hint(names, key);
-    if (sim_hint_key_substitute(key))
-        return sim_hint_key_substitute(key);
     if (elsewhere->len == 0 || (here->len > 0 && !is_path))
-        return hint_text("%s%s", sim_name_hint_see(key, names, list),
-                         here->len > 0 ? "" : mentions_hint(section, key));
+        return sim_name_hint_see(key, names, list);
     const char *own = is_path ? NULL : own_key_meant(section->group, key, elsewhere->pdata[0]);
     if (own && !g_ptr_array_find_with_equal_func(names, own, g_str_equal, NULL))
         return hint_text("; the keys of %s are %s (see `mip6sim %s`)", section->variant->name,
@@ -334,9 +212,8 @@ const char *sim_hint_foreign_key(const sim_section *section, const char *key)
     const char *others = own->len == 0 ? ""
         : hint_text(". The keys of %s are %s (see `mip6sim list keys %s`)", section->variant->name,
                     sim_names_text(own), group->name);
-    return hint_text("%s%s `%s` to %s, or remove the key%s%s", near,
-                     *near ? " Otherwise set" : "; set", group->select, choices, others,
-                     *near ? "" : mentions_hint(section, key));
+    return hint_text("%s%s `%s` to %s, or remove the key%s", near,
+                     *near ? " Otherwise set" : "; set", group->select, choices, others);
 }
 
 /* ---- models and policies ------------------------------------------------------------------- */
@@ -384,11 +261,12 @@ const char *sim_hint_variant(const sim_group *group, const char *wanted, bool by
                          group->select, variant_head(best), strchr(best, ':') + 1);
     if (!group->loads)
         return hint_text("`%s`%s", head, sim_name_hint(head, near->len > 0 ? names : heads));
+    const char *guess = sim_nearest_hint(head, names);
+    const char *lead = !best ? "; expected one of"
+                     : g_str_has_suffix(guess, "?") ? " The choices are" : ". The choices are";
     const char *choices = sim_nearest_is_plain(head, names) ? ""
-        : hint_text("%s %s", best ? " The choices are" : "; expected one of",
-                    sim_names_text(heads));
-    return hint_text("`%s`%s%s (see `mip6sim list policies`)", head, sim_nearest_hint(head, names),
-                     choices);
+        : hint_text("%s %s", lead, sim_names_text(heads));
+    return hint_text("`%s`%s%s (see `mip6sim list policies`)", head, guess, choices);
 }
 
 /* ---- values -------------------------------------------------------------------------------- */

@@ -10,13 +10,11 @@
 GPtrArray *sim_key_paths(const sim_group *const *groups, size_t n_groups);
 
 /* For a header whose first word is no section. */
-const char *sim_hint_section(const sim_request *request, const char *word, const char *name);
+const char *sim_hint_section(const sim_request *request, const char *word);
 /* For a section that needs a name: ", or [home-agents]" for [home-agent]; may be "". */
 const char *sim_hint_unnamed_section(const sim_request *request, const char *word);
 /* For a key that the section lacks. Only `group` and `variant` of the section are read. */
 const char *sim_hint_key(const sim_request *request, const sim_section *section, const char *key);
-/* For a key of other simulators whose subject is treated in another way here; or NULL. */
-const char *sim_hint_key_substitute(const char *key);
 /* For a key that only another variant of the section has. */
 const char *sim_hint_foreign_key(const sim_section *section, const char *key);
 /* For a model or policy that does not exist: its name, without a profile that is not at fault, and

@@ -32,3 +32,16 @@ Test(analysis_axes, a_logarithmic_axis_has_three_to_twelve_labels)
         cr_assert(labels >= 3 && labels <= 12, "%d labels from %g to %g", labels, low, high);
     }
 }
+
+Test(analysis_axes, scales_suit_the_largest)
+{
+    static const struct {
+        const char *unit;
+        double most;
+        const char *shown;
+    } cases[] = {{"s", 2, "s"}, {"s", 0.02, "ms"}, {"s", 2e-5, "us"}, {"bit/s", 9e6, "Mbit/s"},
+                 {"bit/s", 3e9, "Gbit/s"}, {"packets", 9000, "packets"},
+                 {"packets", 1e9, "million packets"}, {"s", 0, "s"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
+        cr_assert_str_eq(analysis_plot_scale(cases[i].unit, cases[i].most).unit, cases[i].shown);
+}
