@@ -8,7 +8,7 @@
 #include "analysis/base/format.h"
 
 typedef struct omission {
-    const char *metrics;        /* a regular expression for the metrics that omit the cases */
+    analysis_omission kind;
     const char *omitted;        /* the metric that counts omitted cases */
     const char *all, *others;   /* the metric that counts all cases, or else the other cases */
     double matters;             /* smallest difference in omitted shares that prevents a verdict */
@@ -17,43 +17,43 @@ typedef struct omission {
     const char *share;          /* the metric that tables give for the omitted share; or NULL */
     analysis_case_kind cases;   /* the rows that tell what censored the cases */
     const char *superseded_by;  /* the entry does not apply to runs with this metric; or NULL */
+    analysis_statistic only_for;    /* if it is set, the entry applies to this statistic alone */
 } omission;
 
 #define UNFINISHED_DOWNLOADS "downloads_unfinished", .others = "downloads", .matters = 0.01, \
     .predicate = "leaves more downloads unfinished"
+#define FAILED_MOVES "moves_failed", .others = "moves", \
+    .predicate = "fails to complete more reassignments"
 
 static const omission omissions[] = {
-    {"^download_time_", UNFINISHED_DOWNLOADS, .censored = true, .cases = ANALYSIS_DOWNLOADS},
-    {"^small_download_time_", "small_downloads_unfinished", .others = "small_downloads",
+    {ANALYSIS_OMITS_DOWNLOADS, UNFINISHED_DOWNLOADS, .censored = true, .cases = ANALYSIS_DOWNLOADS},
+    {ANALYSIS_OMITS_SMALL_DOWNLOADS, "small_downloads_unfinished", .others = "small_downloads",
      .matters = 0.01, .censored = true, .predicate = "leaves more small downloads unfinished"},
     /* Older runs do not tell whether an unfinished download was small. */
-    {"^small_download_time_", UNFINISHED_DOWNLOADS, .censored = true,
+    {ANALYSIS_OMITS_SMALL_DOWNLOADS, UNFINISHED_DOWNLOADS, .censored = true,
      .superseded_by = "small_downloads_unfinished"},
     /* A stalled download sends almost nothing, so it adds no loss, delay or load. */
-    {"^(loss_ratio|lost_packets|delay_|peak_load$|overloaded_|(survivors_)?"
-     "(jain|peak_to_mean)_load)", UNFINISHED_DOWNLOADS},
-    {"^delay_", "lost_packets", .all = "sent_packets", .matters = 0.05,
+    {ANALYSIS_OMITS_STALLED, UNFINISHED_DOWNLOADS},
+    {ANALYSIS_OMITS_LOST, "lost_packets", .all = "sent_packets", .matters = 0.05,
      .predicate = "loses more packets", .share = "loss_ratio"},
-    {"^delay_", "in_flight_packets", .all = "sent_packets", .matters = 0.05, .censored = true,
-     .predicate = "leaves more packets queued at the end"},
     /* A queue without a limit loses nothing, however much it fails to deliver. */
-    {"^(loss_ratio|lost_packets)$", "in_flight_packets", .all = "sent_packets", .matters = 0.05,
+    {ANALYSIS_OMITS_QUEUED, "in_flight_packets", .all = "sent_packets", .matters = 0.05,
      .censored = true, .predicate = "leaves more packets queued at the end"},
-    {"^(failure_outage_(mean|median|p99)|takeover_time)", "failure_outages_unfinished",
-     .all = "failure_outages", .matters = 0.01, .censored = true, .cases = ANALYSIS_OUTAGES,
+    {ANALYSIS_OMITS_OUTAGES, "failure_outages_unfinished", .all = "failure_outages",
+     .matters = 0.01, .censored = true, .cases = ANALYSIS_OUTAGES,
      .predicate = "leaves more outages unfinished"},
-    {"^failure_(outage|nodes_hit)", "failure_nodes_unattributed", .others = "failure_nodes_hit",
+    {ANALYSIS_OMITS_UNATTRIBUTED, "failure_nodes_unattributed", .others = "failure_nodes_hit",
      .matters = 0.05, .predicate = "has more interruptions that do not count as outages"},
-    {"^signalling_outage_", "signalling_outages_unfinished", .all = "signalling_outages",
-     .matters = 0.01, .censored = true, .predicate = "leaves more signalling outages unfinished"},
+    {ANALYSIS_OMITS_SIGNALLING_OUTAGES, "signalling_outages_unfinished",
+     .all = "signalling_outages", .matters = 0.01, .censored = true,
+     .predicate = "leaves more signalling outages unfinished"},
     /* A reassignment that failed may have interrupted its node for longer than any other. */
-    {"^outage_max", "moves_failed", .others = "moves", .matters = 0.01, .censored = true,
-     .predicate = "fails to complete more reassignments"},
-    {"^outage_mean", "moves_failed", .others = "moves", .matters = 0.05,
-     .predicate = "fails to complete more reassignments"},
-    {"^ike_setup_", "ike_given_up", .others = "ike_handshakes", .matters = 0.01, .censored = true,
-     .predicate = "abandons more handshakes"},
-    {"^return_share_time", "returns_without_share", .all = "returns", .matters = 0.01,
+    {ANALYSIS_OMITS_REASSIGNMENTS, FAILED_MOVES, .only_for = ANALYSIS_MAXIMUM, .matters = 0.01,
+     .censored = true},
+    {ANALYSIS_OMITS_REASSIGNMENTS, FAILED_MOVES, .only_for = ANALYSIS_MEAN, .matters = 0.05},
+    {ANALYSIS_OMITS_HANDSHAKES, "ike_given_up", .others = "ike_handshakes", .matters = 0.01,
+     .censored = true, .predicate = "abandons more handshakes"},
+    {ANALYSIS_OMITS_RETURNS, "returns_without_share", .all = "returns", .matters = 0.01,
      .censored = true, .predicate = "has more recoveries that never reach that load"},
 };
 
@@ -85,25 +85,20 @@ static double omitted_share(const omission *o, const analysis_metric_row *row,
 
 static bool omission_applies(const omission *o, const analysis_metric_row *row)
 {
-    static GRegex *compiled[G_N_ELEMENTS(omissions)];
-    GRegex **regex = &compiled[o - omissions];
-    if (!*regex)
-        *regex = g_regex_new(o->metrics, 0, 0, NULL);
-    return row->name && g_regex_match(*regex, row->of_all ? row->of_all->name : row->name, 0, NULL);
+    return (row->omits & o->kind) && (!o->only_for || o->only_for == row->statistic);
 }
 
 /* The largest censored share that leaves the statistic nearly unaffected. */
 static double tolerated_share(const analysis_metric_row *row)
 {
-    const char *name = row->of_all ? row->of_all->name : row->name;
     /* The median delay omits the queued packets, whereas a Kaplan-Meier estimate counts its
      * censored cases. */
-    if (g_str_has_suffix(name, "_p50") || g_str_has_suffix(name, "_median"))
-        return g_str_has_prefix(name, "delay_") ? 0.05 : 0.5;
+    if (row->statistic == ANALYSIS_MEDIAN)
+        return row->omits & ANALYSIS_OMITS_QUEUED ? 0.05 : 0.5;
     /* Download times have a heavy tail, so a few stalled downloads make up most of the mean. */
-    if (strstr(name, "download_time_"))
+    if (row->families & ANALYSIS_FAMILY_DOWNLOAD)
         return 0.01;
-    return strstr(name, "_p99") || g_str_has_suffix(name, "_max") ? 0.01 : 0.05;
+    return row->statistic == ANALYSIS_TAIL || row->statistic == ANALYSIS_MAXIMUM ? 0.01 : 0.05;
 }
 
 /* Returns the censored share above which a metric is a lower bound. For loss, the limit falls to
@@ -113,10 +108,10 @@ static double censored_limit(const omission *o, const analysis_metric_row *row,
                              const analysis_means *means)
 {
     /* A single failed reassignment may have caused the longest outage. */
-    if (strcmp(o->omitted, "moves_failed") == 0)
+    if (o->kind == ANALYSIS_OMITS_REASSIGNMENTS)
         return 0;
     const double usual = fmax(tolerated_share(row), o->matters);
-    if (strcmp(row->name, "loss_ratio") != 0 && strcmp(row->name, "lost_packets") != 0)
+    if (!row->unserved || row->of_class)
         return usual;
     return fmin(usual, fmax(ANALYSIS_LEAST_BACKLOG, means->mean(means->of, "loss_ratio")));
 }
@@ -124,10 +119,7 @@ static double censored_limit(const omission *o, const analysis_metric_row *row,
 /* The value that a Kaplan-Meier curve must come down to for the statistic to be known. */
 static double needed_survival(const analysis_metric_row *row)
 {
-    const char *name = row->of_all ? row->of_all->name : row->name;
-    if (g_str_has_suffix(name, "_p50") || g_str_has_suffix(name, "_median"))
-        return 0.5;
-    return g_str_has_suffix(name, "_p99") ? 0.01 : 0;
+    return row->statistic == ANALYSIS_MEDIAN ? 0.5 : row->statistic == ANALYSIS_TAIL ? 0.01 : 0;
 }
 
 /* Does censoring make the statistic a lower bound? It does, unless departures of nodes account for
@@ -169,7 +161,7 @@ static bool has_stalled_downloads(analysis_results *results, const char *run_ids
 {
     static const double MUCH = 0.1;
     const analysis_cases cases = {ANALYSIS_DOWNLOADS, run_ids, row->of_class, 0};
-    return g_strcmp0(row->of_all ? row->of_all->name : row->name, "download_time_mean") == 0 &&
+    return (row->omits & ANALYSIS_OMITS_DOWNLOADS) && row->statistic == ANALYSIS_MEAN &&
            count_for(row, means, "downloads_unfinished") > 0 &&
            analysis_time_cut_by_end(results, &cases) > MUCH;
 }
@@ -185,11 +177,8 @@ static bool is_censored(analysis_results *results, const char *run_ids,
         if (omitted_share(o, row, means) > limit && censoring_bounds(results, &cases, row, limit))
             return true;
     }
-    if (has_stalled_downloads(results, run_ids, row, means))
-        return true;
-    static const char *const extremes[] = {"peak_queue_packets", "peak_queue_bytes", "delay_p99",
-                                           "delay_max", NULL};
-    return row->name && g_strv_contains(extremes, row->name) && has_growing_queue(results, run_ids);
+    return has_stalled_downloads(results, run_ids, row, means) ||
+           ((row->omits & ANALYSIS_OMITS_GROWTH) && has_growing_queue(results, run_ids));
 }
 
 analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *run_ids,
@@ -200,8 +189,8 @@ analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *ru
         return (analysis_accuracy){0};
     const bool censored = is_censored(results, run_ids, row, means);
     /* The mean omits failed reassignments, so a mean of 0 s is only a lower bound if any failed. */
-    const bool omits_all = mean == 0 && strcmp(row->name, "outage_mean") == 0 &&
-        is_censored(results, run_ids, analysis_metric_row_find("outage_max"), means);
+    const bool omits_all = mean == 0 && (row->omits & ANALYSIS_OMITS_REASSIGNMENTS) &&
+        means->mean(means->of, "moves_failed") > 0;
     return (analysis_accuracy){.censored = censored, .lower_bound = censored || omits_all};
 }
 

@@ -86,15 +86,16 @@ static void note_unfinished(analysis_comparison *c, analysis_results *r)
 /* MSER-5 affects only the metrics that are computed from samples. */
 static void note_unsteady_samples(analysis_comparison *c)
 {
+    const analysis_note_kind *kind = analysis_note_kind_find("unsteady-samples");
     bool matters = false;
     guint unsteady = 0;
     ANALYSIS_EACH(const analysis_compared, m, c->metrics)
-        matters = matters || (m->judged && g_str_has_prefix(m->name, "sampled_"));
+        matters = matters || (m->judged && analysis_note_kind_affects(kind, m->name));
     ANALYSIS_EACH(const analysis_pairing, p, c->pairs)
         for (guint k = 0; k < c->n_policies; k++)
             unsteady += isnan(p->cut_s[k]) != 0;
     if (matters && c->mser && c->has_samples && unsteady > 0)
-        analysis_compare_note(c, "unsteady-samples", NULL, unsteady);
+        analysis_compare_note(c, kind->id, NULL, unsteady);
 }
 
 /* ---- all notes ------------------------------------------------------------------------------ */

@@ -86,8 +86,7 @@ static bool delivers_less(const analysis_compare_side *side, const analysis_comp
 /* Lost packets are retransmitted, and make a download slower rather than faster. */
 static bool includes_retransmissions(const analysis_comparison *c, const analysis_compared *m)
 {
-    return c->only_elastic &&
-           g_regex_match_simple("^((small_)?download|slowest_nodes_rate|goodput)", m->name, 0, 0);
+    return c->only_elastic && (m->row->families & ANALYSIS_FAMILY_DOWNLOAD);
 }
 
 static bool serves_less(const analysis_compare_side *side, const analysis_compare_side *other,

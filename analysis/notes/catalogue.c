@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/each.h"
+#include "analysis/results/metrics.h"
 #include "note_texts.h"
 
 static const char *const severity_names[] = {"invalid", "warning", "diagnosis"};
@@ -103,46 +104,19 @@ const analysis_note_kind *analysis_note_kind_of_older(const char *text)
 
 /* ---- affected metrics --------------------------------------------------------------------- */
 
-/* Each family lists patterns for the names of its metrics. */
-static const struct {
-    const char *name, *patterns;
-} metric_families[] = {
-    {"all", "*"},
-    {"none", ""},
-    {"delay", "delay_*"},
-    {"loss", "loss_* *lost_packets delivered_packets dropped_packets *throughput unserved_*"},
-    {"queue", "*queue*"},
-    {"load", "*_load *_load_* load_* overloaded_* headroom *jain_* peak_to_mean_* settling_time"},
-    {"outage", "*outage* downtime* unavailability failure_* takeover* recovery_time"},
-    {"reassignment", "*moves* ping_pongs simultaneous_*"},
-    {"signalling", "signalling_bytes* sync_* ike_* storm_*"},
-    {"download", "*download* goodput slowest_nodes_rate"},
-};
-
-static const char *patterns_of_family(const char *name)
-{
-    for (size_t i = 0; i < G_N_ELEMENTS(metric_families); i++)
-        if (strcmp(metric_families[i].name, name) == 0)
-            return metric_families[i].patterns;
-    return NULL;
-}
-
 bool analysis_is_metric_family(const char *word)
 {
-    return patterns_of_family(word) != NULL;
+    return strcmp(word, "all") == 0 || strcmp(word, "none") == 0 ||
+           analysis_families_named(word) != 0;
 }
 
-bool analysis_note_kind_affects(const analysis_note_kind *kind, const char *subject,
-                                const char *metric)
+bool analysis_note_kind_affects(const analysis_note_kind *kind, const char *metric)
 {
-    g_autofree char *name = g_strndup(metric, strcspn(metric, "@"));
-    for (char **word = kind->affects; *word; word++) {
-        const char *family = patterns_of_family(*word);
-        const char *single = subject && strcmp(*word, "{subject}") == 0 ? subject : *word;
-        g_auto(GStrv) patterns = g_strsplit(family ? family : single, " ", -1);
-        for (char **pattern = patterns; *pattern; pattern++)
-            if (g_pattern_match_simple(*pattern, name) || strcmp(*pattern, metric) == 0)
-                return true;
-    }
+    const analysis_metric_row *row = analysis_metric_row_find(metric);
+    const char *name = row->of_all ? row->of_all->name : metric;
+    for (char **word = kind->affects; *word; word++)
+        if (strcmp(*word, "all") == 0 || strcmp(*word, name) == 0 ||
+            (row->families & analysis_families_named(*word)))
+            return true;
     return false;
 }

@@ -33,6 +33,5 @@ const analysis_note_kind *analysis_note_kind_of_older(const char *text);
 const char *analysis_severity_name(analysis_note_severity severity);
 /* Is this word of `affects` the name of a family of metrics? */
 bool analysis_is_metric_family(const char *word);
-/* Does a note of this kind and subject affect the metric, which may be that of a class? */
-bool analysis_note_kind_affects(const analysis_note_kind *kind, const char *subject,
-                                const char *metric);
+/* Does a note of this kind affect the metric, which may be that of a class? */
+bool analysis_note_kind_affects(const analysis_note_kind *kind, const char *metric);

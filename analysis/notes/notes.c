@@ -85,7 +85,7 @@ const analysis_note *analysis_notes_find(const GPtrArray *notes, const char *id)
 bool analysis_note_affects(const analysis_note *note, const char *policy, const char *metric)
 {
     return (!policy || note->policies->len == 0 || names_policy(note, policy)) &&
-           (!metric || analysis_note_kind_affects(note->kind, note->subject, metric));
+           (!metric || analysis_note_kind_affects(note->kind, metric));
 }
 
 const analysis_note *analysis_notes_invalidating(const GPtrArray *notes, const char *policy,

@@ -244,9 +244,8 @@ double analysis_plot_bound_reach(const analysis_plot *p, const analysis_runs *ru
 
 const char *analysis_plot_qualified(analysis_plot *p, const char *metric, const char *label)
 {
-    const bool is_weighted = g_str_equal(metric, "jain_mn") ||
-                             g_str_equal(metric, "peak_to_mean_mn");
-    if (is_weighted && analysis_unequal_agents(p->results, p->ids))
+    if (analysis_metric_row_find(metric)->node_counts &&
+        analysis_unequal_agents(p->results, p->ids))
         return analysis_print("%s (per unit of capacity)", label);
     if (strcmp(metric, "peak_queue_packets") == 0)
         analysis_plot_note(p, "The peak of a full queue is the size of its buffer");

@@ -10,11 +10,47 @@
 
 static const analysis_metric_row *rows;
 static size_t n_rows;
+static GHashTable *run_rows;    /* by name; the rows of classes are added on demand */
+
+/* The word at index i of `names` stands for bit i. */
+static unsigned flags_named(const char *words, const char *const *names)
+{
+    g_auto(GStrv) list = g_strsplit(words ? words : "", " ", -1);
+    unsigned flags = 0;
+    for (char **word = list; *word; word++) {
+        unsigned bit = 0;
+        while (names[bit] && strcmp(names[bit], *word) != 0)
+            bit++;
+        if (!names[bit])
+            return 0;
+        flags |= 1U << bit;
+    }
+    return flags;
+}
+
+unsigned analysis_families_named(const char *words)
+{
+    static const char *const names[] = {"download", "loss", "delay", "queue", "load", "outage",
+                                        "reassignment", "signalling", NULL};
+    return flags_named(words, names);
+}
+
+unsigned analysis_omissions_named(const char *words)
+{
+    static const char *const names[] = {
+        "downloads", "small-downloads", "stalled", "lost", "queued", "growth", "outages",
+        "unattributed", "signalling-outages", "reassignments", "handshakes", "returns", NULL};
+    return flags_named(words, names);
+}
 
 void analysis_metrics_define(const analysis_metric_row *all, size_t n)
 {
     rows = all;
     n_rows = n;
+    g_clear_pointer(&run_rows, g_hash_table_unref);
+    run_rows = g_hash_table_new(g_str_hash, g_str_equal);
+    for (const analysis_metric_row *row = all; row < all + n && !row->per_agent; row++)
+        g_hash_table_insert(run_rows, (gpointer)row->name, (gpointer)row);
 }
 
 const analysis_metric_row *analysis_metric_row_at(size_t i)
@@ -22,44 +58,41 @@ const analysis_metric_row *analysis_metric_row_at(size_t i)
     return i < n_rows && !rows[i].per_agent ? &rows[i] : NULL;
 }
 
-static const analysis_metric_row *metric_find(const char *name, bool per_agent)
-{
-    static const analysis_metric_row unknown;
-    for (size_t i = 0; i < n_rows; i++)
-        if (rows[i].per_agent == per_agent && strcmp(rows[i].name, name) == 0)
-            return &rows[i];
-    return &unknown;
-}
+static const analysis_metric_row unknown_row;
 
 /* The row of a class's metric, such as `loss_ratio@commuters`, made from the row of loss_ratio. */
 static const analysis_metric_row *of_class(const char *name, const char *class_name)
 {
-    static GHashTable *made;
     g_autofree char *all = g_strndup(name, (gsize)(class_name - 1 - name));
-    const analysis_metric_row *of_all = metric_find(all, false);
-    made = made ? made : g_hash_table_new(g_str_hash, g_str_equal);
-    analysis_metric_row *row = g_hash_table_lookup(made, name);
-    if (row || !of_all->per_class)
-        return row ? row : metric_find("", false);
-    row = g_memdup2(of_all, sizeof *of_all);
+    const analysis_metric_row *of_all = g_hash_table_lookup(run_rows, all);
+    if (!of_all || !of_all->per_class)
+        return &unknown_row;
+    analysis_metric_row *row = g_memdup2(of_all, sizeof *of_all);
     row->name = g_strdup(name);
     row->words = g_strdup_printf("%s of %s", of_all->words, class_name);
-    row->primary = false;
+    row->primary = row->price = false;
+    row->omits &= ~(unsigned)ANALYSIS_OMITS_GROWTH;     /* Queues are not measured by class. */
     row->of_class = g_strdup(class_name);
     row->of_all = of_all;
-    g_hash_table_insert(made, (gpointer)row->name, row);
+    g_hash_table_insert(run_rows, (gpointer)row->name, row);
     return row;
 }
 
 const analysis_metric_row *analysis_metric_row_find(const char *name)
 {
+    if (!run_rows)
+        return &unknown_row;
+    const analysis_metric_row *row = g_hash_table_lookup(run_rows, name);
     const char *at = strchr(name, '@');
-    return at ? of_class(name, at + 1) : metric_find(name, false);
+    return row ? row : at ? of_class(name, at + 1) : &unknown_row;
 }
 
 const analysis_metric_row *analysis_agent_row_find(const char *name)
 {
-    return metric_find(name, true);
+    for (size_t i = 0; i < n_rows; i++)
+        if (rows[i].per_agent && strcmp(rows[i].name, name) == 0)
+            return &rows[i];
+    return &unknown_row;
 }
 
 bool analysis_metric_exists(const char *name)
@@ -97,6 +130,23 @@ char *analysis_metric_axis(const analysis_metric_row *row, double *factor)
         return g_strdup("peak load of the busiest site's backhaul, %");
     return unit ? g_strdup_printf("%s, %s", row->words, unit)
                 : g_strdup(analysis_metric_label(row));
+}
+
+bool analysis_is_outage_duration(const analysis_metric_row *row)
+{
+    return row->kaplan_meier && (row->omits & ANALYSIS_OMITS_OUTAGES);
+}
+
+bool analysis_is_run_maximum(const analysis_metric_row *row)
+{
+    /* A run has so few outages that their 99th percentile is the longest one, or nearly so. */
+    return row->statistic == ANALYSIS_MAXIMUM ||
+           (row->statistic == ANALYSIS_TAIL && analysis_is_outage_duration(row));
+}
+
+bool analysis_is_queue_peak(const analysis_metric_row *row)
+{
+    return (row->families & ANALYSIS_FAMILY_QUEUE) && (row->omits & ANALYSIS_OMITS_GROWTH);
 }
 
 bool analysis_is_oracle(const char *policy)

@@ -12,6 +12,43 @@ typedef enum analysis_role {
     ANALYSIS_CONTEXT, ANALYSIS_BENEFIT, ANALYSIS_COST
 } analysis_role;
 
+typedef enum analysis_statistic {
+    ANALYSIS_OTHER_STATISTIC, ANALYSIS_MEAN, ANALYSIS_MEDIAN, ANALYSIS_TAIL, ANALYSIS_MAXIMUM
+} analysis_statistic;
+
+/* A metric may belong to several families, or to none. */
+typedef enum analysis_family {
+    ANALYSIS_FAMILY_DOWNLOAD = 1 << 0,
+    ANALYSIS_FAMILY_LOSS = 1 << 1,
+    ANALYSIS_FAMILY_DELAY = 1 << 2,
+    ANALYSIS_FAMILY_QUEUE = 1 << 3,
+    ANALYSIS_FAMILY_LOAD = 1 << 4,
+    ANALYSIS_FAMILY_OUTAGE = 1 << 5,
+    ANALYSIS_FAMILY_REASSIGNMENT = 1 << 6,
+    ANALYSIS_FAMILY_SIGNALLING = 1 << 7
+} analysis_family;
+
+/* The cases that a metric does not cover. accuracy/omitted.c says when they matter. */
+typedef enum analysis_omission {
+    ANALYSIS_OMITS_DOWNLOADS = 1 << 0,          /* the rest of unfinished downloads */
+    ANALYSIS_OMITS_SMALL_DOWNLOADS = 1 << 1,
+    ANALYSIS_OMITS_STALLED = 1 << 2,            /* the packets that stalled downloads never send */
+    ANALYSIS_OMITS_LOST = 1 << 3,               /* lost packets */
+    ANALYSIS_OMITS_QUEUED = 1 << 4,             /* packets that are still queued at the end */
+    ANALYSIS_OMITS_GROWTH = 1 << 5,             /* the further growth of a queue after the end */
+    ANALYSIS_OMITS_OUTAGES = 1 << 6,            /* the rest of unfinished outages */
+    ANALYSIS_OMITS_UNATTRIBUTED = 1 << 7,       /* interruptions of unknown cause */
+    ANALYSIS_OMITS_SIGNALLING_OUTAGES = 1 << 8,
+    ANALYSIS_OMITS_REASSIGNMENTS = 1 << 9,      /* those that failed */
+    ANALYSIS_OMITS_HANDSHAKES = 1 << 10,        /* those that were abandoned */
+    ANALYSIS_OMITS_RETURNS = 1 << 11            /* agents that never regain their share */
+} analysis_omission;
+
+/* Both convert words, separated by blanks, to flags. They return 0 for NULL, and if a word is
+ * unknown. */
+unsigned analysis_families_named(const char *words);
+unsigned analysis_omissions_named(const char *words);
+
 /* Most members are explained at model_metric. */
 typedef struct analysis_metric_row {
     const char *name, *words;
@@ -20,7 +57,11 @@ typedef struct analysis_metric_row {
     analysis_role role;
     analysis_unit unit;         /* how it is printed */
     const char *noun;           /* "packets", to follow a number in a sentence; or NULL */
-    bool per_agent, per_class, primary, by_loss, node_counts, open_loop;
+    unsigned families;          /* analysis_family */
+    unsigned omits;             /* analysis_omission */
+    analysis_statistic statistic;
+    bool kaplan_meier, primary, price, unserved;
+    bool per_agent, per_class, by_loss, node_counts, open_loop;
     bool scales;                /* runs with a sample of the sessions have it */
     /* The next members are set for a class's metric, such as loss_ratio@commuters. */
     const char *of_class;               /* "commuters" */
@@ -39,6 +80,13 @@ const analysis_metric_row *analysis_metric_row_find(const char *name);
 const analysis_metric_row *analysis_agent_row_find(const char *name);
 /* Is this the name of a metric of runs or classes? The class need not exist. */
 bool analysis_metric_exists(const char *name);
+
+/* Is the metric a maximum within each run? Its mean over runs then hides the worst run. */
+bool analysis_is_run_maximum(const analysis_metric_row *row);
+/* Is the metric the peak of the agents' queues, which a full buffer caps? */
+bool analysis_is_queue_peak(const analysis_metric_row *row);
+/* Is the metric a statistic of the durations of outages that failures have caused? */
+bool analysis_is_outage_duration(const analysis_metric_row *row);
 
 /* Is this the label of the oracle? */
 bool analysis_is_oracle(const char *policy);

@@ -12,25 +12,27 @@
 #define IN_PERIOD " in its busiest 10 s"
 
 static const model_metric rows[] = {
-    {"busiest_load", "busiest agent", "1", LOAD, .by_loss = true,
+    {"busiest_load", "busiest agent", "1", LOAD, .by_loss = true, .families = "load",
+     .statistic = MODEL_MAXIMUM,
      .help = "offered utilisation of the busiest agent" IN_PERIOD ". Unlike peak_load and "
              "mean_load, it averages neither over the run nor over agents, so it shows the "
              "smallest headroom",
      .undefined = "all agents have unlimited capacity, or less than a second was measured"},
     {"backhaul_load", "backhaul peak load, one way", "1", LOAD, .per_class = true,
+     .families = "load",
      .help = "offered utilisation of the busier direction of the busiest site's backhaul" IN_PERIOD,
      .undefined = "no backhaul with a `rate` carried a packet"},
-    {"home_link_load", "busiest home link port", "1", LOAD,
+    {"home_link_load", "busiest home link port", "1", LOAD, .families = "load",
      .help = "offered utilisation of the busiest port of the home link" IN_PERIOD,
      .undefined = "[home-link] has no `rate`"},
-    {"access_load", "busiest access link", "1", LOAD,
+    {"access_load", "busiest access link", "1", LOAD, .families = "load",
      .help = "offered utilisation of the busier direction of the busiest cell" IN_PERIOD,
      .undefined = "[access] has no `rate`"},
-    {"correspondent_load", "busiest correspondent link", "1", LOAD,
+    {"correspondent_load", "busiest correspondent link", "1", LOAD, .families = "load",
      .help = "offered utilisation of the busier direction of the busiest correspondent's "
              "link" IN_PERIOD,
      .undefined = "[correspondents] has no `rate`"},
-    {"lasting_link_load", "mean load of busiest link", "1", LOAD,
+    {"lasting_link_load", "mean load of busiest link", "1", LOAD, .families = "load",
      .help = "offered utilisation of the busiest link, averaged over the run. Backhaul, access, "
              "correspondent and home links count, but agents do not; above 100 %, the link is "
              "permanently overloaded",

@@ -10,16 +10,18 @@
 
 static const model_metric rows[] = {
     {"unserved_share", "nodes without service", "1", .better = -1, .share = true,
+     .families = "loss",
      .help = "unavailability: mean fraction of the nodes that cannot be reached because their "
              "agent has no binding for their current address, sampled every second. It is recorded "
              "only with an attack or an enabled defence",
      .undefined = NO_NODE},
-    {"unserved_peak", "peak without service", "1", .better = -1, .share = true,
+    {"unserved_peak", "peak without service", "1", .better = -1, .share = true, .families = "loss",
+     .statistic = MODEL_MAXIMUM,
      .help = "largest fraction of the nodes that, in the same second, could not be reached because "
              "their agent had no binding for their current address. It is recorded only with an "
              "attack or an enabled defence",
      .undefined = NO_NODE},
-    {"unserved_after", "unserved after an attack", "s", .better = -1,
+    {"unserved_after", "unserved after an attack", "s", .better = -1, .families = "loss",
      .help = "lasting harm of an attack: time for which nodes still had no valid binding at their "
              "agent after the attack had ended, summed over nodes",
      .from = "the end of the last attack",

@@ -5,8 +5,11 @@
 #include <string.h>
 
 #include "analysis/notes/print.h"
-#include "models/measure/metric.h"
+#include "analysis/results/metrics.h"
 #include "sim/cli/cli.h"
+#include "sim/runs/batch.h"
+
+TestSuite(analysis_notes, .init = sim_cli_define_metrics);
 
 static bool has_form(const char *pattern, const char *text)
 {
@@ -43,22 +46,14 @@ Test(analysis_notes, every_entry_is_complete_and_fits_in_two_lines)
     }
 }
 
-static bool matches_a_metric(const char *pattern)
-{
-    for (size_t i = 0; model_metric_at(i); i++)
-        if (g_pattern_match_simple(pattern, model_metric_at(i)->name))
-            return true;
-    return false;
-}
-
 Test(analysis_notes, every_entry_affects_known_metrics)
 {
     const analysis_note_kind *kind;
     for (size_t i = 0; (kind = analysis_note_kind_at(i)) != NULL; i++) {
         cr_expect_not_null(kind->affects[0], "%s", kind->id);
         for (char **word = kind->affects; *word; word++)
-            cr_expect(analysis_is_metric_family(*word) || matches_a_metric(*word) ||
-                      strcmp(*word, "{subject}") == 0, "%s: %s", kind->id, *word);
+            cr_expect(analysis_is_metric_family(*word) || analysis_metric_exists(*word),
+                      "%s: %s", kind->id, *word);
     }
 }
 
@@ -92,8 +87,8 @@ Test(analysis_notes, an_invalid_note_affects_only_its_policies_and_metrics)
 Test(analysis_notes, downloads_are_not_in_the_family_of_loads)
 {
     const analysis_note_kind *kind = analysis_note_kind_find("estimated-load");
-    cr_assert(analysis_note_kind_affects(kind, NULL, "peak_load"));
-    cr_assert_not(analysis_note_kind_affects(kind, NULL, "download_time_mean"));
+    cr_assert(analysis_note_kind_affects(kind, "peak_load"));
+    cr_assert_not(analysis_note_kind_affects(kind, "download_time_mean"));
 }
 
 Test(analysis_notes, invalid_notes_come_first_and_a_count_follows_three_warnings)
