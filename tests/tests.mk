@@ -72,7 +72,7 @@ wire:
 STEPS_OBJ := $(patsubst %.c,$(BUILD)/steps/%.o,$(PROTO_C) $(MODELS_C))
 $(BUILD)/steps/%.o: %.c $(call flags,sim) | $(BUILD)/gen/version.h
 	$(call compile,$(SIM_FLAGS) -fsanitize-coverage=trace-pc \
-	    -Dsim_engine_after_event=steps_skip_after_event)
+	    -Dsim_engine_after_event=steps_skip_after_event -Dsim_engine_set_alarm=steps_skip_alarm)
 $(BUILD)/steps/steps: $(call obj,tests/steps/steps.c) $(STEPS_OBJ) $(LIBSIM)
 	$(Q)$(CC) $(BASE) -o $@ $^ $(PKG_LIBS)
 .PHONY: steps

@@ -27,13 +27,21 @@ void __sanitizer_cov_trace_pc(void)
     stretches++;
 }
 
-/* The models of this build call this function instead of sim_engine_after_event. */
+/* The models of this build call these functions instead of sim_engine_after_event and
+ * sim_engine_set_alarm. */
 void steps_skip_after_event(sim_engine *engine, void (*f)(void *user), void *user);
 void steps_skip_after_event(sim_engine *engine, void (*f)(void *user), void *user)
 {
     (void)engine;
     (void)f;
     (void)user;
+}
+
+void steps_skip_alarm(sim_engine *engine, int64_t at_ns, void (*f)(void *user), void *user);
+void steps_skip_alarm(sim_engine *engine, int64_t at_ns, void (*f)(void *user), void *user)
+{
+    (void)at_ns;
+    steps_skip_after_event(engine, f, user);
 }
 
 /* ---- one run ---------------------------------------------------------------------------- */
