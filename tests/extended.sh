@@ -28,7 +28,7 @@ step_wire() { as_checked wire; }
 
 step_daemons() {
     as_checked live-check | tee "$work/outcome"
-    ! grep '^skipped: no towns' "$work/outcome" >"$work/why" || skip "$(cat "$work/why")"
+    ! grep '^skipped: no towns' "$work/outcome" >"$work/why" || skip "$(cut -d' ' -f2- "$work/why")"
 }
 
 step_manual() {
