@@ -47,12 +47,9 @@ static char *case_rows(const analysis_cases *cases)
                                                            : download_rows(cases);
     if (!cases->of_class)
         return g_strdup_printf("(%s)", all);
-    char *name = sqlite3_mprintf("%Q", cases->of_class);
-    char *rows = g_strdup_printf("(%s) WHERE (run_id, mn_id) IN (SELECT run_id, mn_id"
-                                 " FROM node_class WHERE run_id IN (%s) AND class = %s)", all,
-                                 cases->run_ids, name);
-    sqlite3_free(name);
-    return rows;
+    return g_strdup_printf("(%s) WHERE (run_id, mn_id) IN (SELECT run_id, mn_id"
+                           " FROM node_class WHERE run_id IN (%s) AND class = %s)", all,
+                           cases->run_ids, analysis_sql_text(cases->of_class));
 }
 
 /* `record.downloads = off` leaves table `download` empty. Runs of earlier releases have rows, but

@@ -13,3 +13,25 @@ bool analysis_bad(GError **error, const char *format, ...)
     g_set_error_literal(error, ANALYSIS_ERROR, ANALYSIS_ERROR_BAD, text);
     return false;
 }
+
+static GError *query_error;
+
+void analysis_keep_query_error(GError *error)
+{
+    if (query_error)
+        g_error_free(error);
+    else
+        query_error = error;
+}
+
+bool analysis_queries_succeeded(GError **error)
+{
+    if (query_error)
+        g_propagate_error(error, g_error_copy(query_error));
+    return !query_error;
+}
+
+GError *analysis_take_query_error(void)
+{
+    return g_steal_pointer(&query_error);
+}

@@ -13,3 +13,14 @@ GQuark analysis_error_quark(void);
 enum { ANALYSIS_ERROR_BAD = 2, ANALYSIS_ERROR_CANNOT = 3 };
 /* Set an error with the code BAD. Returns false. */
 bool analysis_bad(GError **error, const char *format, ...) G_GNUC_PRINTF(2, 3);
+
+/* The first failed query of a results file is kept for the whole process. Values that are read
+ * after it mean nothing, so the functions that print output, write files or start runs refuse to
+ * work until the command has ended and reported it. Callers of queries need not check each one. */
+
+/* Takes ownership of `error`. */
+void analysis_keep_query_error(GError *error);
+/* False with *error if a query has failed. */
+bool analysis_queries_succeeded(GError **error);
+/* Returns the kept error, or NULL, and forgets it. The caller frees it. */
+GError *analysis_take_query_error(void);

@@ -31,18 +31,16 @@ static int64_t add_to_cause(GHashTable *causes, const char *cause, int64_t packe
  * temporary ones first. */
 static void begin_copies(analysis_results *r, int64_t run_id)
 {
-    g_autofree char *sql = g_strdup_printf(
+    analysis_execute(r,
         "CREATE TEMP TABLE event AS SELECT * FROM main.event WHERE run_id = %" G_GINT64_FORMAT ";"
         "CREATE TEMP TABLE decision AS SELECT * FROM main.decision WHERE run_id = %" G_GINT64_FORMAT
         ";CREATE INDEX temp.event_mn ON event(mn_id); CREATE INDEX temp.event_from ON"
         " event(from_node_id); CREATE INDEX temp.decision_mn ON decision(mn_id)", run_id, run_id);
-    sqlite3_exec(r->db, sql, NULL, NULL, NULL);
 }
 
 static void end_copies(analysis_results *r)
 {
-    sqlite3_exec(r->db, "DROP TABLE IF EXISTS temp.event; DROP TABLE IF EXISTS temp.decision", NULL,
-                 NULL, NULL);
+    analysis_execute(r, "DROP TABLE IF EXISTS temp.event; DROP TABLE IF EXISTS temp.decision");
 }
 
 bool analysis_explain_reasons(analysis_results *r, int64_t run_id, double from_s, double to_s,
@@ -80,7 +78,7 @@ bool analysis_explain_reasons(analysis_results *r, int64_t run_id, double from_s
         most = MAX(most, sum);
     }
     end_copies(r);
-    return analysis_undamaged(r, error);
+    return analysis_queries_succeeded(error);
 }
 
 void analysis_occasions_of(const int64_t reasons[ANALYSIS_N_REASONS],

@@ -158,17 +158,6 @@ const char *analysis_stays_unknown(analysis_results *r, int64_t run_id)
     return lacks_masters(r, run_id) ? "after a takeover" : NULL;
 }
 
-char *analysis_quoted_names(const GPtrArray *names)
-{
-    GString *out = g_string_new(NULL);
-    for (guint i = 0; i < names->len; i++) {
-        char *name = sqlite3_mprintf("%s%Q", i ? ", " : "", (const char *)names->pdata[i]);
-        g_string_append(out, name);
-        sqlite3_free(name);
-    }
-    return g_string_free(out, FALSE);
-}
-
 static void enter_state(followed_node *n, double t_s, service_state state)
 {
     const analysis_stay stay = {n->since_s, t_s, n->agent,
@@ -265,7 +254,7 @@ GPtrArray *analysis_stays(analysis_results *r, int64_t run_id, const GPtrArray *
         g_ptr_array_add(all, followed[i].stays);
         g_hash_table_insert(by_name, nodes->pdata[i], &followed[i]);
     }
-    g_autofree char *names = analysis_quoted_names(nodes);
+    const char *names = analysis_sql_list((const char *const *)nodes->pdata, nodes->len);
     if (history)
         mark_unconfirmed(r, run_id, names, by_name);
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id, MARKS, names,

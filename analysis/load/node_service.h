@@ -30,8 +30,6 @@ const char *analysis_all_outages_sql(analysis_results *results);
  * arrays are freed with the result. */
 GPtrArray *analysis_stays(analysis_results *results, int64_t run_id, const GPtrArray *nodes);
 
-/* Names as a list for SQL's IN (). Free with g_free. */
-char *analysis_quoted_names(const GPtrArray *names);
 /* Returns NULL if analysis_stays can be trusted for this run. Otherwise the run has no history, and
  * the result names the situation in which its events do not show a node's agent, such as "after a
  * takeover". */

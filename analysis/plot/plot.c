@@ -264,7 +264,7 @@ analysis_drawing *analysis_draw(const analysis_subject *subject, const analysis_
         p = plot_attempt(subject, figure, options, stem, fit);
     }
     analysis_drawing *drawing = plot_finish(&p, figure, stem);
-    if (!analysis_undamaged(subject->results, error))
+    if (!analysis_queries_succeeded(error))
         g_clear_pointer(&drawing, analysis_drawing_free);
     plot_clear(&p);
     return drawing;

@@ -555,7 +555,7 @@ analysis_choice *analysis_choose(analysis_results *r, const analysis_choice_opti
     g_autoptr(GPtrArray) runs = g_ptr_array_new_with_free_func(g_free);
     chooser c = {r, o, setups, runs};
     chooser_read(&c);
-    if (!analysis_undamaged(r, error))
+    if (!analysis_queries_succeeded(error))
         return NULL;
     if (!last_whole(&c)) {
         analysis_bad(error, runs->len > 0 ? "%s: has no complete run" : "%s: contains no runs",

@@ -70,23 +70,13 @@ char *analysis_clock_parameter(analysis_results *r, const analysis_runs *runs, c
     return by_clock ? g_strdup(analysis_time_text(clock_s, t_s, -1)) : g_steal_pointer(&value);
 }
 
-static double clock_of_run(sqlite3 *db, int64_t run_id)
-{
-    double clock_s = NAN;
-    g_autoptr(sqlite3_stmt) s = NULL;
-    sqlite3_prepare_v2(db, "SELECT value FROM run_param WHERE run_id = ? AND key ="
-                           " 'scenario.clock-start'", -1, &s, NULL);
-    sqlite3_bind_int64(s, 1, run_id);
-    if (s && sqlite3_step(s) == SQLITE_ROW)
-        clock_s = analysis_clock_parse((const char *)sqlite3_column_text(s, 0));
-    return clock_s;
-}
-
 static void sql_moment(sqlite3_context *context, int n, sqlite3_value **values)
 {
     (void)n;
-    double clock_s = clock_of_run(sqlite3_context_db_handle(context),
-                                  sqlite3_value_int64(values[0]));
+    g_autofree char *start = analysis_recorded(sqlite3_user_data(context),
+                                               sqlite3_value_int64(values[0]),
+                                               "scenario.clock-start");
+    double clock_s = analysis_clock_parse(start);
     double t_s = sqlite3_value_double(values[1]) / 1e9;
     const char *unit;
     bool is_text = sqlite3_value_type(values[1]) == SQLITE_TEXT;
@@ -102,9 +92,9 @@ static void sql_moment(sqlite3_context *context, int n, sqlite3_value **values)
                             SQLITE_STATIC);
 }
 
-void analysis_clock_register(sqlite3 *db)
+void analysis_clock_register(analysis_results *results)
 {
-    sqlite3_create_function(db, "moment", 3, SQLITE_UTF8, NULL, sql_moment, NULL, NULL);
+    sqlite3_create_function(results->db, "moment", 3, SQLITE_UTF8, results, sql_moment, NULL, NULL);
 }
 
 double analysis_clock_tics(double clock_s, double from_s, double to_s, int most, double *step)

@@ -22,7 +22,7 @@ char *analysis_clock_parameter(analysis_results *results, const analysis_runs *r
                                const char *key);
 /* Define the SQL function moment(run_id, t_ns, digits): analysis_time_text for this run. t_ns may
  * also be a text such as '30 min'. */
-void analysis_clock_register(sqlite3 *db);
+void analysis_clock_register(analysis_results *results);
 
 /* Choose at most `most` tics from from_s to to_s, at round times of day. Returns the first tic,
  * which may lie after to_s; *step: seconds between tics. */

@@ -4,7 +4,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -29,17 +28,18 @@ static bool results_fail(GError **error, const char *path, const char *text)
 
 static bool results_check(analysis_results *r, GError **error)
 {
-    g_autofree char *application = analysis_text(r, "PRAGMA application_id");
-    g_autofree char *version = analysis_text(r, "PRAGMA user_version");
-    if (!application || !version)
+    /* A file that SQLite cannot read at all is the caller's to handle, so no error is kept. */
+    if (sqlite3_exec(r->db, "SELECT 1 FROM sqlite_schema LIMIT 1", NULL, NULL, NULL) != SQLITE_OK)
         return results_fail(error, r->path, sqlite3_errmsg(r->db));
+    const double application = analysis_number(r, "PRAGMA application_id");
+    const double version = analysis_number(r, "PRAGMA user_version");
     /* A file restored from sqlite3's .dump lacks both numbers. */
-    if (atoi(application) == 0 && atoi(version) == 0 && analysis_has_table(r, "run") &&
+    if (application == 0 && version == 0 && analysis_has_table(r, "run") &&
         analysis_has_table(r, "run_param") && analysis_has_table(r, "metric"))
         return true;
-    if (atoi(application) != APPLICATION_ID)
+    if (application != APPLICATION_ID)
         return results_fail(error, r->path, "is not a results file of mip6sim");
-    if (atoi(version) != USER_VERSION)
+    if (version != USER_VERSION)
         return results_fail(error, r->path, "is a results file with a different schema version");
     return true;
 }
@@ -108,22 +108,39 @@ static int open_results_file(const char *absolute, sqlite3 **db)
     return sqlite3_open_v2(uri, db, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, NULL);
 }
 
+#define PLAN_RUN_COLUMNS \
+    "run_id, year, value, down, satisfied, at_limit, agents, capacity_bps, nodes, offered_load"
+
 /* Create empty temporary tables in place of those that older files lack, so that queries work. */
 static void stand_in(analysis_results *r)
 {
     static const struct {
         const char *name, *columns;
     } later[] = {
-        {"sweep_point", "run_id, key, value"},
+        {"sweep_point", "run_id, key, value, number"},
         {"run_note", "run_id, id, subject, value, detail"},
         {"run_program", "run_id, invocation, series"},
-        {"failure", "run_id, failure, name, node_id, kind, began_ns, ended_ns"},
+        {"run_file", "run_id, path, sha256"},
+        {"application_loss", "run_id, node_id, cause, packets, bytes"},
+        {"bound", "run_id, t_ns, lower, lpt, load"},
+        {"failure", "run_id, failure, name, node_id, kind, began_ns, ended_ns, nodes_bound,"
+                    " nodes_hit, nodes_unhurt, survivors_jain_load, survivors_peak_to_mean_load,"
+                    " share_ns, overshoot"},
+        {"storm", "run_id, failure, node_id, peak_bu_per_s, peak_queue_packets, peak_queue_bytes"},
+        {"failure_traffic", "run_id, t_ns, delivered_packets, lost_packets, in_flight_packets,"
+                            " busiest_load"},
+        {"reassignment_outage", "run_id, mn_id, began_ns, ended_ns"},
         {"outage", "run_id, failure, mn_id, direction, began_ns, ended_ns, censored"},
         {"downtime", "run_id, mn_id, direction, cause, failure, began_ns, ended_ns, censored"},
         {"node_service", "run_id, mn_id, node_id, began_ns, ended_ns"},
         {"unknown_service", "run_id, mn_id, began_ns, ended_ns"},
         {"node_load", "run_id, t_ns, mn_id, node_id, packets, bytes, stay"},
         {"node_loss", "run_id, t_ns, mn_id, direction, node_id, cause, packets"},
+        {"node_path", "run_id, mn_id, node_id, began_ns, ended_ns, from_x_m, from_y_m, to_x_m,"
+                      " to_y_m"},
+        {"cell", "run_id, node_id, x_m, y_m, width_m, height_m"},
+        {"signal_loss", "run_id, t_ns, mn_id, node_id, message, cause, packets"},
+        {"signal_work", "run_id, t_ns, node_id, busy_ns"},
         {"stale_binding", "run_id, t_ns, node_id, bindings"},
         {"overload", "run_id, node_id, began_ns, ended_ns, peak_load"},
         {"forced_redirect", "run_id, t_ns, ha_id, mn_id"},
@@ -131,14 +148,14 @@ static void stand_in(analysis_results *r)
         {"measured_loss", "run_id, cause, packets"},
         {"node_class", "run_id, mn_id, class"},
         {"site", "run_id, node_id, site"},
-        {"download", "run_id, mn_id, began_ns, ended_ns, bytes, lost_packets, complete"},
+        {"download", "run_id, mn_id, traffic, began_ns, ended_ns, bytes, lost_packets, complete"},
+        {"plan_text", "run_id, part, text"},
+        {"plan_run", PLAN_RUN_COLUMNS},
+        {"plan_crash_run", PLAN_RUN_COLUMNS},
     };
-    for (size_t i = 0; i < G_N_ELEMENTS(later); i++) {
-        g_autofree char *make = g_strdup_printf("CREATE TEMP TABLE %s(%s)", later[i].name,
-                                                later[i].columns);
+    for (size_t i = 0; i < G_N_ELEMENTS(later); i++)
         if (!analysis_has_table(r, later[i].name))
-            sqlite3_exec(r->db, make, NULL, NULL, NULL);
-    }
+            analysis_execute(r, "CREATE TEMP TABLE %s(%s)", later[i].name, later[i].columns);
 }
 
 /* SQL function: a key's value as a number. `unlimited` is a very large one, other words are 0. */
@@ -162,6 +179,17 @@ static const char *why_closed(const char *absolute, int rc)
     return closed(absolute) ? "permission to read it is denied" : sqlite3_errstr(rc);
 }
 
+bool analysis_check_sqlite(GError **error)
+{
+    enum { OLDEST_MINOR = 38 };
+    if (sqlite3_libversion_number() >= 3000000 + 1000 * OLDEST_MINOR)
+        return true;
+    g_set_error(error, ANALYSIS_ERROR, ANALYSIS_ERROR_CANNOT,
+                "SQLite 3.%d or later is required, and this system has %s", OLDEST_MINOR,
+                sqlite3_libversion());
+    return false;
+}
+
 analysis_results *analysis_results_open(const char *path, GError **error)
 {
     g_autofree char *absolute = g_canonicalize_filename(path, NULL);
@@ -175,8 +203,8 @@ analysis_results *analysis_results_open(const char *path, GError **error)
                                 : results_fail(error, path, why_closed(absolute, rc));
     if (good) {
         /* Some queries read the keys of all runs in turn, so use a cache of 64 MiB instead of 2. */
-        sqlite3_exec(r->db, "PRAGMA cache_size = -65536", NULL, NULL, NULL);
-        analysis_clock_register(r->db);
+        analysis_execute(r, "PRAGMA cache_size = -65536");
+        analysis_clock_register(r);
         analysis_setting_register(r->db);
         stand_in(r);
         sqlite3_create_function(r->db, "quantity", 1, SQLITE_UTF8, NULL, quantity, NULL, NULL);

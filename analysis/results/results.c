@@ -9,10 +9,15 @@
 #include "analysis/base/quantity.h"
 #include "analysis/results/metrics.h"
 
+/* Released statements: for each connection, a table of them by their SQL. */
+static GHashTable *idle_by_connection;
+
 void analysis_results_close(analysis_results *r)
 {
     if (!r)
         return;
+    if (idle_by_connection)
+        g_hash_table_remove(idle_by_connection, r->db);
     sqlite3_close(r->db);
     g_hash_table_unref(r->metrics);
     g_free(r->path);
@@ -21,12 +26,62 @@ void analysis_results_close(analysis_results *r)
 
 /* ---- queries ------------------------------------------------------------------------------ */
 
+static void keep_sqlite_error(const analysis_results *r)
+{
+    const int rc = sqlite3_errcode(r->db) & 0xff;
+    const bool is_damaged = rc == SQLITE_CORRUPT || rc == SQLITE_NOTADB;
+    const int code = is_damaged || rc == SQLITE_ERROR ? ANALYSIS_ERROR_BAD : ANALYSIS_ERROR_CANNOT;
+    analysis_keep_query_error(g_error_new(ANALYSIS_ERROR, code, "%s: %s: %s", r->path,
+                                          is_damaged ? "is damaged" : "an SQLite query failed",
+                                          sqlite3_errmsg(r->db)));
+}
+
+static void finalize_statement(gpointer statement)
+{
+    sqlite3_finalize(statement);
+}
+
+static GHashTable *idle_statements(sqlite3 *db)
+{
+    if (!idle_by_connection)
+        idle_by_connection = g_hash_table_new_full(NULL, NULL, NULL,
+                                                   (GDestroyNotify)g_hash_table_unref);
+    GHashTable *idle = g_hash_table_lookup(idle_by_connection, db);
+    if (!idle) {
+        idle = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, finalize_statement);
+        g_hash_table_insert(idle_by_connection, db, idle);
+    }
+    return idle;
+}
+
 static sqlite3_stmt *prepare_query(analysis_results *r, const char *format, va_list args)
 {
     g_autofree char *sql = g_strdup_vprintf(format, args);
+    gpointer key = NULL, idle = NULL;
+    if (g_hash_table_steal_extended(idle_statements(r->db), sql, &key, &idle)) {
+        g_free(key);
+        return idle;
+    }
     sqlite3_stmt *s = NULL;
-    sqlite3_prepare_v2(r->db, sql, -1, &s, NULL);
+    if (sqlite3_prepare_v2(r->db, sql, -1, &s, NULL) != SQLITE_OK)
+        keep_sqlite_error(r);
     return s;
+}
+
+void analysis_query_end(sqlite3_stmt *s)
+{
+    enum { MOST_IDLE = 256 };
+    GHashTable *idle = s && idle_by_connection
+        ? g_hash_table_lookup(idle_by_connection, sqlite3_db_handle(s)) : NULL;
+    if (!idle) {
+        sqlite3_finalize(s);
+        return;
+    }
+    if (g_hash_table_size(idle) == MOST_IDLE)
+        g_hash_table_remove_all(idle);
+    sqlite3_reset(s);
+    sqlite3_clear_bindings(s);
+    g_hash_table_replace(idle, g_strdup(sqlite3_sql(s)), s);
 }
 
 sqlite3_stmt *analysis_query(analysis_results *r, int64_t run_id, const char *sql, ...)
@@ -41,9 +96,20 @@ sqlite3_stmt *analysis_query(analysis_results *r, int64_t run_id, const char *sq
 
 bool analysis_row(analysis_results *r, sqlite3_stmt *s)
 {
-    int rc = sqlite3_step(s);
-    r->damaged = r->damaged || (rc != SQLITE_ROW && rc != SQLITE_DONE);
+    const int rc = s ? sqlite3_step(s) : SQLITE_DONE;
+    if (rc != SQLITE_ROW && rc != SQLITE_DONE)
+        keep_sqlite_error(r);
     return rc == SQLITE_ROW;
+}
+
+void analysis_execute(analysis_results *r, const char *sql, ...)
+{
+    va_list args;
+    va_start(args, sql);
+    g_autofree char *statements = g_strdup_vprintf(sql, args);
+    va_end(args);
+    if (sqlite3_exec(r->db, statements, NULL, NULL, NULL) != SQLITE_OK)
+        keep_sqlite_error(r);
 }
 
 const char *analysis_column(sqlite3_stmt *s, int column)
@@ -51,16 +117,25 @@ const char *analysis_column(sqlite3_stmt *s, int column)
     return g_intern_string((const char *)sqlite3_column_text(s, column));
 }
 
-bool analysis_undamaged(const analysis_results *r, GError **error)
+const char *analysis_sql_list(const char *const *texts, size_t n)
 {
-    return !r->damaged ||
-           analysis_bad(error, "%s: is damaged: some of its rows cannot be read", r->path);
+    sqlite3_str *list = sqlite3_str_new(NULL);
+    for (size_t i = 0; i < n; i++)
+        sqlite3_str_appendf(list, "%s%Q", i > 0 ? ", " : "", texts[i]);
+    const char *kept = g_intern_string(n > 0 ? sqlite3_str_value(list) : "");
+    sqlite3_free(sqlite3_str_finish(list));
+    return kept;
+}
+
+const char *analysis_sql_text(const char *text)
+{
+    return analysis_sql_list(&text, 1);
 }
 
 static char *first_text(analysis_results *r, const char *format, va_list args, bool *any)
 {
     g_autoptr(sqlite3_stmt) s = prepare_query(r, format, args);
-    *any = s && analysis_row(r, s);
+    *any = analysis_row(r, s);
     return *any ? g_strdup((const char *)sqlite3_column_text(s, 0)) : NULL;
 }
 
@@ -96,7 +171,8 @@ bool analysis_any(analysis_results *r, const char *sql, ...)
 
 bool analysis_has_table(analysis_results *r, const char *name)
 {
-    return analysis_any(r, "SELECT 1 FROM main.sqlite_schema WHERE name = '%s'", name);
+    return analysis_any(r, "SELECT 1 FROM main.sqlite_schema WHERE name = %s",
+                        analysis_sql_text(name));
 }
 
 GPtrArray *analysis_texts(analysis_results *r, const char *sql, ...)
@@ -378,11 +454,10 @@ GPtrArray *analysis_group_runs(analysis_results *r, const int64_t *run_ids, size
 
 static char *parameter_of(analysis_results *r, const char *table, int64_t run, const char *key)
 {
-    char *sql = sqlite3_mprintf("SELECT value FROM %s WHERE run_id = %lld AND key = %Q", table,
-                                (long long)run, key);
-    char *value = analysis_text(r, "%s", sql);
-    sqlite3_free(sql);
-    return value;
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run,
+        "SELECT value FROM %s WHERE run_id = ?1 AND key = ?2", table);
+    sqlite3_bind_text(s, 2, key, -1, SQLITE_STATIC);
+    return analysis_row(r, s) ? g_strdup((const char *)sqlite3_column_text(s, 0)) : NULL;
 }
 
 char *analysis_recorded(analysis_results *r, int64_t run_id, const char *key)

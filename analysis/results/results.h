@@ -14,13 +14,11 @@
 typedef struct analysis_results {
     char *path;
     sqlite3 *db;
-    bool damaged;               /* a row could not be read */
     GHashTable *metrics;        /* cache of analysis_metric, by analysis_runs.ids */
 } analysis_results;
 
 void analysis_results_close(analysis_results *results);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_results, analysis_results_close)
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, sqlite3_finalize)
 
 /* SQL: the point of a sweep to which a row of `run` belongs, as ", traffic.load = 90 %"; or "". */
 #define ANALYSIS_POINT \
@@ -89,16 +87,24 @@ analysis_sample analysis_sum(analysis_results *results, const analysis_runs *run
 analysis_sample analysis_total(analysis_results *results, const analysis_runs *runs,
                               const char *table, const char *less, const char *unit);
 
-/* Prepare a query. `sql` is a format of printf, in which ?1 stands for the run. May be NULL, for
- * example if an older file lacks a table. */
+/* Prepare a query. `sql` is a format of printf, in which ?1 stands for the run. Text that comes
+ * from a user or a file must be bound, or quoted by analysis_sql_text. Returns NULL after an error,
+ * which is kept (error.h); such a statement may be used, and has no rows. */
 sqlite3_stmt *analysis_query(analysis_results *results, int64_t run_id, const char *sql, ...)
     G_GNUC_PRINTF(3, 4);
-/* Get the next row. False at the end, and after an error, which sets `damaged`. */
+/* Release a statement. The next query with the same text reuses it, so a query that is repeated for
+ * each node or run should bind its values. */
+void analysis_query_end(sqlite3_stmt *statement);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, analysis_query_end)
+/* Get the next row. False at the end, and after an error, which is kept. */
 bool analysis_row(analysis_results *results, sqlite3_stmt *statement);
+/* Execute statements that have no result; `sql` is a format of printf. An error is kept. */
+void analysis_execute(analysis_results *results, const char *sql, ...) G_GNUC_PRINTF(2, 3);
 /* A column as text, or NULL. Do not free it: it is kept until the program ends. */
 const char *analysis_column(sqlite3_stmt *statement, int column);
-/* False with *error if a row could not be read. */
-bool analysis_undamaged(const analysis_results *results, GError **error);
+/* SQL literals, kept until the program ends: 'l''aquila', and a list for IN () such as 'a', 'b'. */
+const char *analysis_sql_text(const char *text);
+const char *analysis_sql_list(const char *const *texts, size_t n);
 
 /* Names, freed with the array. analysis_agents: of the agents in these runs. analysis_kinds: what a
  * column of `table` holds, such as causes of loss, those with most packets first. */
@@ -113,7 +119,7 @@ double analysis_number(analysis_results *results, const char *sql, ...) G_GNUC_P
 bool analysis_any(analysis_results *results, const char *sql, ...) G_GNUC_PRINTF(2, 3);
 /* The first column of each row, "" in place of NULL; freed with the array. */
 GPtrArray *analysis_texts(analysis_results *results, const char *sql, ...) G_GNUC_PRINTF(2, 3);
-/* Older files lack some tables. */
+/* Does the file have this table? Older files lack some, which queries then find empty. */
 bool analysis_has_table(analysis_results *results, const char *name);
 
 /* Compare names so that ha2 comes before ha10. */

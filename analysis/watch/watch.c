@@ -143,7 +143,7 @@ char *analysis_watch(analysis_results *r, const GArray *run_ids,
     g_autofree char *data = data_of(subject, options), *title = analysis_html(options->title);
     g_autofree char *note = analysis_html(options->note);
     g_autofree char *losses = still_losses(subject, options);
-    if (!analysis_undamaged(r, error))
+    if (!analysis_queries_succeeded(error))
         return NULL;
     const char *const parts[][2] = {{"title", title}, {"note", note}, {"still", still},
                                     {"losses", losses}, {"data", data}, {"style", watch_css},
