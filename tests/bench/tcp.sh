@@ -4,6 +4,15 @@
 #     tcp.sh MIP6SIM cubic 10 40 50 flows 20 pacing
 # The numbers: Mbit/s, round-trip time in ms, queue in packets, and packets or flows. Without the
 # last word neither side paces. Exits 3 where there is no ns-3.
+#
+# Differences of more than 1 % come from these properties of ns-3.37:
+# - Senders do not pace by default; compare with `pacing = off`.
+# - TcpNewReno grows at half speed with delayed acknowledgements; use TcpLinuxReno.
+# - TcpCubic overshoots its slow-start threshold after a timeout.
+# - TcpCubic lacks the Reno-friendly region (RFC 9438, 4.3) until ns-3.41. Twenty flows lose 2.5 %
+#   there, 6 % with that rule added, and 7 % in mip6sim.
+# - Only a timeout detects a lost retransmission, which delays some transfers by 0.2 s or more.
+# - The last odd packet of a window waits for DelAckTimeout, which is set to 1 ms here.
 set -euo pipefail
 [ $# -ge 7 ] || { sed -n '2,6s/^# //p' "$0" >&2; exit 2; }
 mip6sim=$1 algorithm=$2 rate=$3 rtt=$4 queue=$5 what=$6 n=$7 pacing=${8:+on}
