@@ -105,17 +105,6 @@ void analysis_plot_time_axis(analysis_plot *p, double from_s, double to_s, bool 
         analysis_plot_x_label(p, time_axis_words(p));
 }
 
-void analysis_plot_time(analysis_plot *p, double from_s, double to_s, G_GNUC_UNUSED int most)
-{
-    put_time_tics(p, from_s, to_s, false);
-}
-
-void analysis_plot_time_labels(analysis_plot *p, double from_s, double to_s, G_GNUC_UNUSED int most)
-{
-    put_time_tics(p, from_s, to_s, true);
-    analysis_plot_add(p, "set xlabel '%s'", time_axis_words(p));
-}
-
 /* The shade is in front, because a heat map would cover it. */
 void analysis_plot_warm_up(analysis_plot *p, int64_t run_id, double from_s)
 {

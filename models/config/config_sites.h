@@ -61,10 +61,5 @@ static inline int64_t model_sites_delay(const model_sites *sites, uint32_t from,
     return model_site(sites, from)->backhaul.delay_ns + sites->core_delay_ns +
            model_site(sites, to)->backhaul.delay_ns;
 }
-/* The site of a node with `placement = cells` of [mobility], which stays in its cell. */
-static inline uint32_t model_sites_of_node(const model_settings *settings, uint32_t node)
-{
-    return settings->sites->of_cell[node % (uint32_t)settings->access->routers];
-}
 /* Share of cells at the site that a [traffic] group names; 1 if it names none. */
 double model_sites_share(const model_settings *settings, const model_traffic_settings *traffic);

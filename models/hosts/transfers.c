@@ -257,17 +257,6 @@ uint32_t model_transfers_missing(const model_flow *data)
     return t->n - MIN(t->arrived.n, t->n);
 }
 
-bool model_transfers_use(const model_flow *flow)
-{
-    return flow->template->transfers != NULL;
-}
-
-bool model_transfers_is_incomplete(const model_flow *flow)
-{
-    const model_flow_template *y = flow->template;
-    return model_transfers_missing(y->answers ? flow - y->transfers->n : flow) > 0;
-}
-
 void model_transfers_finish(const model_transfers *group, const model_flow *flows)
 {
     for (uint32_t i = 0; i < group->n; i++)

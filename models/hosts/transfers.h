@@ -21,10 +21,6 @@ void model_transfers_free(model_transfers *transfers);
 /* Call once for each flow of a transfer, after flow->next_ns was drawn. id: the flow's entity. */
 void model_transfers_start(model_flow *flow, sim_id id);
 uint32_t model_transfers_missing(const model_flow *data);
-/* Does the flow carry the data or the acknowledgements of transfers? */
-bool model_transfers_use(const model_flow *flow);
-/* For such a flow: is an object incomplete, so that its sender will retransmit? */
-bool model_transfers_is_incomplete(const model_flow *flow);
 /* A packet has reached its application. Call before it is consumed. */
 void model_transfers_arrived(const model_places *places, const sim_packet *packet, int64_t now_ns);
 
