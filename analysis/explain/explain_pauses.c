@@ -62,3 +62,14 @@ double analysis_time_at_home(const analysis_node_story *story, double from_s, do
             seconds += fmax(0, fmin(to_s, pause->to_s) - fmax(from_s, pause->from_s));
     return seconds;
 }
+
+double analysis_time_in_outage(const analysis_node_story *story, double from_s, double to_s)
+{
+    double seconds = 0;
+    /* The outages of the two directions may overlap, so from_s moves past what has been counted. */
+    ANALYSIS_EACH_IN(const analysis_node_outage, outage, story->outages) {
+        seconds += fmax(0, fmin(to_s, outage->to_s) - fmax(from_s, outage->from_s));
+        from_s = fmax(from_s, outage->to_s);
+    }
+    return seconds;
+}
