@@ -2,21 +2,40 @@
 
 #include "analysis/explain/explain_private.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "analysis/results/clock.h"
 #include "analysis/results/scale_label.h"
 
+/* The default of record.sample depends on the size of the run, so the samples must tell. */
+static bool is_sampled_each_second(analysis_results *r, int64_t run_id)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
+        "SELECT ifnull((SELECT min(t_ns) FROM ha_sample WHERE run_id = ?1 AND t_ns > 0),"
+        " simulated_ns) <= 1e9 AND value IN ('default', '1 s') FROM run JOIN run_param"
+        " USING (run_id) WHERE run_id = ?1 AND key = 'record.sample'");
+    return analysis_row(r, s) && sqlite3_column_int(s, 0);
+}
+
+const char *analysis_history_options(analysis_results *r, int64_t run_id)
+{
+    static const char *const keys[] = {"record.node-history", "record.events", "record.decisions"};
+    g_autoptr(GString) options = g_string_new(NULL);
+    for (size_t i = 0; i < G_N_ELEMENTS(keys); i++)
+        if (!analysis_setting_is(r, run_id, keys[i], "on"))
+            g_string_append_printf(options, " --set %s=on", keys[i]);
+    if (!is_sampled_each_second(r, run_id))
+        g_string_append(options, " --set 'record.sample=1 s'");
+    return options->len > 0 ? g_intern_string(options->str + 1) : NULL;
+}
+
 bool analysis_explains(analysis_results *r, int64_t run_id)
 {
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
-    if (analysis_scale_of(r, id) > 1)
-        return false;
-    /* Older files lack this table. */
-    return analysis_has_table(r, "signal_work") && analysis_number(r,
-        "SELECT count(*) FROM run_param WHERE run_id = %" G_GINT64_FORMAT " AND (key, value) IN"
-        " (('record.node-history', 'on'), ('record.events', 'on'), ('record.decisions', 'on'),"
-        "  ('record.sample', '1 s'))", run_id) == 4;
+    /* The histories of the first releases lack the table signal_work. */
+    return analysis_scale_of(r, id) <= 1 && analysis_has_table(r, "signal_work") &&
+           !analysis_history_options(r, run_id);
 }
 
 sqlite3_stmt *analysis_explain_query(analysis_results *r, int64_t run_id, int64_t id,
@@ -30,6 +49,17 @@ sqlite3_stmt *analysis_explain_query(analysis_results *r, int64_t run_id, int64_
     sqlite3_bind_int64(s, 2, id);
     if (text)
         sqlite3_bind_text(s, 3, text, -1, SQLITE_TRANSIENT);
+    return s;
+}
+
+sqlite3_stmt *analysis_period_query(analysis_results *r, int64_t run_id, int64_t mn_id,
+                                    int64_t agent, analysis_period period, const char *sql)
+{
+    sqlite3_stmt *s = analysis_query(r, run_id, "%s", sql);
+    sqlite3_bind_int64(s, 2, mn_id);
+    sqlite3_bind_int64(s, 3, agent);
+    sqlite3_bind_double(s, 4, round(period.from_s * 1e9));
+    sqlite3_bind_double(s, 5, round(period.to_s * 1e9));
     return s;
 }
 

@@ -362,11 +362,12 @@ const analysis_lost_message *analysis_last_lost(const analysis_evidence *e, bool
 
 bool analysis_was_told(const analysis_evidence *e, int64_t mn_id, const analysis_service *service)
 {
-    g_autoptr(sqlite3_stmt) s = analysis_explain_query(e->r, e->run_id, mn_id, NULL,
+    const analysis_period period = {fmax(service->from_s, service->to_s - RESOLVING_S),
+                                    service->to_s};
+    g_autoptr(sqlite3_stmt) s = analysis_period_query(e->r, e->run_id, mn_id, 0, period,
         "SELECT 1 FROM (SELECT t_ns FROM decision WHERE run_id = ?1 AND mn_id = ?2"
         "  AND outcome = 'sent' UNION ALL SELECT t_ns FROM event WHERE run_id = ?1 AND mn_id = ?2"
-        "  AND kind = 'switch-answered') WHERE t_ns / 1e9 BETWEEN %.9f AND %.9f LIMIT 1",
-        fmax(service->from_s, service->to_s - RESOLVING_S), service->to_s);
+        "  AND kind = 'switch-answered') WHERE t_ns BETWEEN ?4 AND ?5 LIMIT 1");
     return analysis_row(e->r, s);
 }
 

@@ -46,10 +46,10 @@ bool analysis_lacked_binding(analysis_results *r, int64_t run_id, const analysis
     if (!now || !now->is_takeover)
         return false;
     /* Losses are recorded by the second, so those of the second of the takeover prove nothing. */
-    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, story->id, NULL,
+    const analysis_period period = {ceil(now->from_s), fmin(second, now->from_s + FIRST_LOSS_S)};
+    g_autoptr(sqlite3_stmt) s = analysis_period_query(r, run_id, story->id, now->agent_id, period,
         "SELECT 1 FROM node_loss WHERE run_id = ?1 AND mn_id = ?2 AND cause = 'no-binding'"
-        " AND node_id = %" G_GINT64_FORMAT " AND t_ns / 1e9 BETWEEN %.9f AND %.9f LIMIT 1",
-        now->agent_id, ceil(now->from_s), fmin(second, now->from_s + FIRST_LOSS_S));
+        " AND node_id = ?3 AND t_ns BETWEEN ?4 AND ?5 LIMIT 1");
     return analysis_row(r, s);
 }
 
@@ -62,12 +62,13 @@ bool analysis_master_lacked_binding(analysis_results *r, int64_t run_id,
             last = service;
     if (!last || last->to_s >= second + 1)
         return false;
-    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, story->id, NULL,
+    const analysis_period period = {floor(last->to_s), second};
+    g_autoptr(sqlite3_stmt) s = analysis_period_query(r, run_id, story->id, 0, period,
         "SELECT 1 FROM node_loss l WHERE run_id = ?1 AND mn_id = ?2 AND cause = 'no-binding'"
-        " AND t_ns / 1e9 BETWEEN %.9f AND %.9f AND EXISTS (SELECT 1 FROM event e"
+        " AND t_ns BETWEEN ?4 AND ?5 AND EXISTS (SELECT 1 FROM event e"
         "  WHERE e.run_id = ?1 AND mn_id IS NULL AND kind = 'group-taken'"
-        "  AND from_node_id = l.node_id AND e.t_ns / 1e9 BETWEEN %.9f AND l.t_ns / 1e9 + 1)"
-        " LIMIT 1", floor(last->to_s), second, last->to_s - HANDBACK_S);
+        "  AND from_node_id = l.node_id AND e.t_ns BETWEEN ?6 AND l.t_ns + 1e9) LIMIT 1");
+    sqlite3_bind_double(s, 6, round((last->to_s - HANDBACK_S) * 1e9));
     return analysis_row(r, s);
 }
 

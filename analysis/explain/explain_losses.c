@@ -34,8 +34,8 @@ static void begin_copies(analysis_results *r, int64_t run_id)
     analysis_execute(r,
         "CREATE TEMP TABLE event AS SELECT * FROM main.event WHERE run_id = %" G_GINT64_FORMAT ";"
         "CREATE TEMP TABLE decision AS SELECT * FROM main.decision WHERE run_id = %" G_GINT64_FORMAT
-        ";CREATE INDEX temp.event_mn ON event(mn_id); CREATE INDEX temp.event_from ON"
-        " event(from_node_id); CREATE INDEX temp.decision_mn ON decision(mn_id)", run_id, run_id);
+        ";CREATE INDEX temp.event_mn ON event(mn_id);"
+        "CREATE INDEX temp.decision_mn ON decision(mn_id)", run_id, run_id);
 }
 
 static void end_copies(analysis_results *r)

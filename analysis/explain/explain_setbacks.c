@@ -14,11 +14,12 @@ static const double ORDER_S = 2;
 static const char *failure_between(analysis_results *r, int64_t run_id, int64_t agent,
                                    double from_s, double to_s)
 {
-    g_autoptr(sqlite3_stmt) s = analysis_explain_query(r, run_id, agent, NULL,
+    const analysis_period period = {from_s, to_s};
+    g_autoptr(sqlite3_stmt) s = analysis_period_query(r, run_id, 0, agent, period,
         "SELECT CASE kind WHEN 'crash' THEN 'agent-failed' WHEN 'hang' THEN 'agent-hung'"
         " WHEN 'isolate' THEN 'agent-isolated' ELSE 'agent-left' END FROM failure"
-        " WHERE run_id = ?1 AND node_id = ?2 AND began_ns / 1e9 < %.9f"
-        " AND ifnull(ended_ns / 1e9 > %.9f, 1) ORDER BY began_ns DESC LIMIT 1", to_s, from_s);
+        " WHERE run_id = ?1 AND node_id = ?3 AND began_ns < ?5"
+        " AND ifnull(ended_ns > ?4, 1) ORDER BY began_ns DESC LIMIT 1");
     return analysis_row(r, s) ? analysis_column(s, 0) : NULL;
 }
 
