@@ -5,6 +5,7 @@
 #include <math.h>
 
 #include "analysis/base/format.h"
+#include "analysis/results/metrics.h"
 
 /* The recorded end of a censored outage may be its last lost packet, so only an event `mn-left`
  * shows that the node left. A run with sessions or a trace but no such events (`silent`) may have
@@ -115,13 +116,7 @@ analysis_survival analysis_survival_of(analysis_results *r, const analysis_cases
     return all;
 }
 
-bool analysis_is_estimated(const char *metric)
-{
-    return g_regex_match_simple("download_time_|^(failure|signalling)_outage_(mean|median|p99)",
-                                metric, 0, 0);
-}
-
 const char *analysis_arrows_meaning(const char *metric)
 {
-    return analysis_is_estimated(metric) ? "likely too low" : "lower bounds";
+    return analysis_metric_row_find(metric)->kaplan_meier ? "likely too low" : "lower bounds";
 }

@@ -38,8 +38,6 @@ typedef struct analysis_survival {
 
 analysis_survival analysis_survival_of(analysis_results *results, const analysis_cases *cases);
 
-/* Is the metric, which may be that of a class, a Kaplan-Meier estimate? */
-bool analysis_is_estimated(const char *metric);
 /* What the arrows of a figure say about the values of this metric. */
 const char *analysis_arrows_meaning(const char *metric);
 /* The share of the observed time that belongs to cases which the end of the run has cut short. */

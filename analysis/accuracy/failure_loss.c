@@ -1,6 +1,7 @@
 /* See failure_loss.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "analysis/accuracy/failure_loss.h"
+#include "analysis/results/run_values.h"
 
 #include <math.h>
 

@@ -142,7 +142,13 @@ static bool censoring_bounds(analysis_results *results, const analysis_cases *ca
  * overflowed? That queue may still be growing, and with it the longest delays. */
 static bool has_growing_queue(analysis_results *results, const char *run_ids)
 {
-    return analysis_any(results,
+    /* Most runs have no backlog, and then the query need not be compiled. */
+    const GPtrArray *runs = analysis_values_of_runs(results, run_ids);
+    bool has_backlog = false;
+    ANALYSIS_EACH(const analysis_run_values, run, runs)
+        has_backlog |= analysis_run_value(run, "in_flight_packets") >
+                       ANALYSIS_LEAST_BACKLOG * analysis_run_value(run, "sent_packets");
+    return has_backlog && analysis_any(results,
         "WITH ends AS MATERIALIZED (SELECT run_id, %g * " RUN_METRIC("sent_packets") " AS backlog,"
         "  " RUN_METRIC("peak_queue_packets") " AS peak,"
         "  (SELECT max(t_ns) FROM ha_sample s WHERE s.run_id = run.run_id) AS t_ns FROM run"

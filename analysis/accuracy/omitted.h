@@ -6,8 +6,7 @@
 #pragma once
 
 #include "analysis/accuracy/censoring.h"
-#include "analysis/results/metrics.h"
-#include "analysis/results/results.h"
+#include "analysis/results/run_values.h"
 
 /* The smallest share of the sent packets that counts as a backlog if it is still queued at the end.
  * A short run without any backlog can end with 1 % of its packets in flight. */

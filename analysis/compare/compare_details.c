@@ -66,7 +66,7 @@ static void put_mark(analysis_text_page *p, const analysis_compared *m, guint po
 
 static void put_difference_row(analysis_text_page *p, const analysis_compared *m, guint policy)
 {
-    g_autofree char *difference = analysis_compare_difference(m, policy);
+    g_autofree char *difference = analysis_difference_text(m->row, &m->pairs[policy]);
     g_autofree char *probability = p_text(m, policy);
     double effect = m->pairs[policy].g;
     g_autofree char *g = isnan(effect) ? g_strdup("-")

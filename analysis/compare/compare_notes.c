@@ -7,12 +7,6 @@
 #include "analysis/notes/collect.h"
 #include "analysis/results/choice.h"
 
-void analysis_compare_note(analysis_comparison *c, const char *id, const char *subject,
-                           double value)
-{
-    analysis_notes_add(c->notes, id, subject, value, NULL);
-}
-
 /* ---- notes that only a comparison makes ----------------------------------------------------- */
 
 /* Release 1.0.0 added the metric of unanswered Neighbor Solicitations. Since then, every run that

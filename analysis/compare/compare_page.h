@@ -17,8 +17,9 @@ typedef struct analysis_text_page {
 /* Appends the first column of a row. */
 void analysis_put_row_label(GString *out, const char *text);
 void analysis_put_metric_name(analysis_text_page *p, const analysis_compared *m);
-/* "✓ 3.02 %": the mean with its marks. g_free. */
-char *analysis_cell_text(const analysis_text_page *p, const analysis_compared *m, guint policy);
+/* "✓ 3.02 %": the mean with its verdict and marks. Do not free it. */
+const char *analysis_judged_cell_text(const analysis_text_page *p, const analysis_compared *m,
+                                      guint policy);
 
 /* Has the metric a value to show under any of the policies from..to-1, or under the baseline? */
 bool analysis_has_shown_values(const analysis_text_page *p, const analysis_compared *m, guint from,

@@ -62,7 +62,7 @@ static char **point_column_of(const analysis_text_page *p, const GPtrArray *poin
     for (guint i = 0; i < points->len; i++) {
         const analysis_text_page at = page_at_point(p, points->pdata[i]);
         const analysis_compared *m = analysis_compare_metric(at.c, metric);
-        cells[i + 1] = m ? analysis_cell_text(&at, m, policy) : g_strdup("-");
+        cells[i + 1] = g_strdup(m ? analysis_judged_cell_text(&at, m, policy) : "-");
     }
     return cells;
 }

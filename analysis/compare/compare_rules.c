@@ -10,18 +10,13 @@
 
 bool analysis_mean_exceeds(const analysis_comparison *c, const double *excess, double least)
 {
-    g_autofree double *known = g_new(double, c->pairs->len);
-    guint n = 0;
-    for (guint i = 0; i < c->pairs->len; i++)
-        if (!isnan(excess[i]))
-            known[n++] = excess[i];
-    const analysis_sample s = analysis_sample_of(known, n);
+    const analysis_sample s = analysis_sample_of_known(excess, c->pairs->len);
     const analysis_interval interval = analysis_skewed_interval(&s, c->level);
     /* With few pairs, the correction for skewness can stretch the interval across zero although
      * every pair is far from it, so Student's interval suffices too. */
     const double low = fmax(interval.low, s.mean - analysis_t_half(&s, c->level));
     const bool is_significant = c->pairs->len == 1 || (interval.known && low > 0);
-    return n > 0 && is_significant && s.mean > least;
+    return s.n > 0 && is_significant && s.mean > least;
 }
 
 double analysis_backlog_share(const analysis_compare_side *side, guint pair)

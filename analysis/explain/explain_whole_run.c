@@ -4,6 +4,7 @@
 #include "analysis/base/format.h"
 #include "analysis/explain/explain_private.h"
 #include "analysis/results/clock.h"
+#include "analysis/results/run_values.h"
 
 /* Append "ha0 was overloaded from 14 s to 60 s.", with the longest periods in order of time. */
 static void add_overloads(analysis_results *r, int64_t run_id, const analysis_agent_story *story,

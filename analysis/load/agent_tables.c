@@ -8,6 +8,7 @@
 #include "analysis/base/format.h"
 #include "analysis/load/distribution.h"
 #include "analysis/load/samples.h"
+#include "analysis/results/run_values.h"
 #include "analysis/results/scale_label.h"
 
 /* A line of a table: one rank or one named agent, with its values in all columns. In a sweep, the

@@ -8,6 +8,7 @@
 
 #include "analysis/base/format.h"
 #include "analysis/load/samples.h"
+#include "analysis/results/run_values.h"
 
 /* The values of one agent in a window, or in a whole run. A value of NAN is not ranked. */
 typedef struct standing {
@@ -427,7 +428,6 @@ static void read_whole_run(collector *c, analysis_results *r, int64_t run_id,
         s->values[ANALYSIS_RANKED_QUEUE] = agent_value(r, &run, a->name, "peak_queue_packets");
         s->values[ANALYSIS_RANKED_LOST] = agent_value(r, &run, a->name, "dropped_packets");
     }
-    g_hash_table_remove(r->metrics, ids);       /* a sweep has too many runs to cache each */
 }
 
 /* A run with too few samples for one window is treated as a single window, with its metrics as the
@@ -543,7 +543,7 @@ analysis_distribution *analysis_distribution_during(analysis_results *r, const a
     c.d->pools = g_ptr_array_new_with_free_func(pool_free);
     c.d->limited = true;
     ANALYSIS_EACH_IN(const int64_t, run_id, runs->run_ids) {
-        g_autoptr(GPtrArray) agents = analysis_agents_sampled(r, *run_id);
+        g_autoptr(GPtrArray) agents = analysis_shared_samples(r, *run_id);
         if (!c.agents && agents->len > 0)
             collector_begin(&c, agents, by_name);
         if (c.agents && agents->len == c.n)

@@ -10,6 +10,7 @@
 #include "analysis/load/overload.h"
 #include "analysis/results/agent_limit.h"
 #include "analysis/results/metrics.h"
+#include "analysis/results/run_values.h"
 
 /* Sample times are whole nanoseconds, read as seconds. */
 static const double TIME_ERROR_S = 1e-6;
@@ -431,5 +432,44 @@ GPtrArray *analysis_agents_sampled(analysis_results *r, int64_t run_id)
     ANALYSIS_EACH(const analysis_agent_samples, a, agents)
         set_offered(a);
     set_effective_capacities(agents);
+    return agents;
+}
+
+typedef struct sample_store {
+    GHashTable *by_run;         /* what analysis_agents_sampled has returned */
+    size_t bytes;
+} sample_store;
+
+static gpointer sample_store_new(analysis_results *r, const char *ids)
+{
+    (void)r;
+    (void)ids;
+    sample_store *store = g_new0(sample_store, 1);
+    store->by_run = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free,
+                                          (GDestroyNotify)g_ptr_array_unref);
+    return store;
+}
+
+static void sample_store_free(gpointer store)
+{
+    g_hash_table_unref(((sample_store *)store)->by_run);
+    g_free(store);
+}
+
+/* The samples of a large study need not fit into memory, so only those of its first runs stay. */
+GPtrArray *analysis_shared_samples(analysis_results *r, int64_t run_id)
+{
+    enum { MOST_BYTES = 32 << 20 };
+    static const analysis_fact fact = {sample_store_new, sample_store_free};
+    sample_store *store = (sample_store *)analysis_fact_of(r, &fact, "");
+    GPtrArray *agents = g_hash_table_lookup(store->by_run, &run_id);
+    if (agents)
+        return g_ptr_array_ref(agents);
+    agents = analysis_agents_sampled(r, run_id);
+    ANALYSIS_EACH(const analysis_agent_samples, a, agents)
+        store->bytes += a->samples->len * sizeof(analysis_load_sample);
+    if (store->bytes <= MOST_BYTES)
+        g_hash_table_insert(store->by_run, g_memdup2(&run_id, sizeof run_id),
+                            g_ptr_array_ref(agents));
     return agents;
 }

@@ -102,6 +102,9 @@ double analysis_server_load(const analysis_server *server, double packets, doubl
                             double seconds);
 /* analysis_agent_samples of a run, in the order of analysis_agents; freed with the array. */
 GPtrArray *analysis_agents_sampled(analysis_results *results, int64_t run_id);
+/* Like analysis_agents_sampled, for callers that visit all runs. The samples may be shared with
+ * other callers, and must not be changed. Release the array with g_ptr_array_unref. */
+GPtrArray *analysis_shared_samples(analysis_results *results, int64_t run_id);
 /* Divide the time after the warm-up into consecutive analysis_windows. Each has the fewest samples
  * that span 10 s; a shorter one at the end counts if it has half of that length. g_array_unref. */
 GArray *analysis_windows(const analysis_agent_samples *agent, double warm_up_s);

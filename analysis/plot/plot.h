@@ -5,6 +5,7 @@
 #pragma once
 
 #include "analysis/results/choice.h"
+#include "analysis/results/run_values.h"
 
 typedef struct analysis_plot analysis_plot;
 

@@ -1,11 +1,13 @@
-/* The figure of a plan. See report_plan.h. SPDX-License-Identifier: GPL-3.0-or-later */
+/* The figure of a plan. SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include <math.h>
 #include <string.h>
 
 #include "analysis/base/quantity.h"
+#include "analysis/compare/compare.h"
 #include "analysis/plot/plot_draw.h"
-#include "analysis/report/report_plan.h"
+#include "analysis/report/report_html.h"
+#include "analysis/report/stored_plan.h"
 #include "analysis/results/key_title.h"
 
 typedef struct plan_chart {

@@ -59,15 +59,14 @@ static void setup_free(gpointer p)
 static void setup_read_keys(setup *s, analysis_results *r, int64_t run_id)
 {
     g_autoptr(GChecksum) hash = g_checksum_new(G_CHECKSUM_MD5);
-    g_autoptr(sqlite3_stmt) params = analysis_query(r, run_id,
-        "SELECT key, value FROM run_param WHERE run_id = ?1 AND NOT " ANALYSIS_OF_ONE_RUN
-        " ORDER BY key");
-    while (analysis_row(r, params)) {
-        const char *key = analysis_column(params, 0), *value = analysis_column(params, 1);
-        g_ptr_array_add(s->keys, (gpointer)key);
-        g_ptr_array_add(s->values, (gpointer)value);
-        g_checksum_update(hash, (const guchar *)key, (gssize)strlen(key) + 1);
-        g_checksum_update(hash, (const guchar *)value, (gssize)strlen(value) + 1);
+    const GArray *keys = analysis_recorded_keys(r, run_id);
+    ANALYSIS_EACH_IN(const analysis_recorded_key, k, keys) {
+        if (k->of_one_run)
+            continue;
+        g_ptr_array_add(s->keys, (gpointer)k->key);
+        g_ptr_array_add(s->values, (gpointer)k->value);
+        g_checksum_update(hash, (const guchar *)k->key, (gssize)strlen(k->key) + 1);
+        g_checksum_update(hash, (const guchar *)k->value, (gssize)strlen(k->value) + 1);
     }
     s->hash = g_intern_string(g_checksum_get_string(hash));
 }
@@ -113,13 +112,13 @@ static bool is_whole(const candidate *x)
 static void chooser_read(chooser *c)
 {
     g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_autofree char *among = c->o->among ? analysis_ids(c->o->among) : g_strdup(ANALYSIS_ALL_RUNS);
     g_autoptr(sqlite3_stmt) s = analysis_query(c->r, 0,
         "SELECT run_id, scenario, policy, code_version, config_sha256, status,"
-        " coalesce(fingerprint, ''), " ANALYSIS_REPLICATION " FROM run ORDER BY run_id");
+        " coalesce(fingerprint, ''), " ANALYSIS_REPLICATION " FROM run WHERE run_id IN (%s)"
+        " ORDER BY run_id", among);
     while (analysis_row(c->r, s)) {
         int64_t id = sqlite3_column_int64(s, 0);
-        if (!analysis_is_among(c->o->among, id))
-            continue;
         char *config = g_strdup_printf("%s\n%s\n%s\n%s", sqlite3_column_text(s, 1),
                                        sqlite3_column_text(s, 2), sqlite3_column_text(s, 3),
                                        sqlite3_column_text(s, 4));

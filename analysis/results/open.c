@@ -195,8 +195,6 @@ analysis_results *analysis_results_open(const char *path, GError **error)
     g_autofree char *absolute = g_canonicalize_filename(path, NULL);
     analysis_results *r = g_new0(analysis_results, 1);
     r->path = g_strdup(path);
-    r->metrics = g_hash_table_new_full(g_str_hash, g_str_equal, g_free,
-                                       (GDestroyNotify)g_hash_table_unref);
     int rc = open_results_file(absolute, &r->db);
     sqlite3_busy_timeout(r->db, 10000);
     bool good = rc == SQLITE_OK ? results_check(r, error)

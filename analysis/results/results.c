@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "analysis/base/quantity.h"
-#include "analysis/results/metrics.h"
 
 /* Released statements: for each connection, a table of them by their SQL. */
 static GHashTable *idle_by_connection;
@@ -19,9 +18,32 @@ void analysis_results_close(analysis_results *r)
     if (idle_by_connection)
         g_hash_table_remove(idle_by_connection, r->db);
     sqlite3_close(r->db);
-    g_hash_table_unref(r->metrics);
+    g_clear_pointer(&r->facts, g_hash_table_unref);
     g_free(r->path);
     g_free(r);
+}
+
+gconstpointer analysis_fact_of(analysis_results *r, const analysis_fact *fact, const char *ids)
+{
+    if (!r->facts)
+        r->facts = g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)g_hash_table_unref);
+    GHashTable *by_ids = g_hash_table_lookup(r->facts, fact);
+    if (!by_ids) {
+        by_ids = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, fact->free);
+        g_hash_table_insert(r->facts, (gpointer)fact, by_ids);
+    }
+    gpointer known = g_hash_table_lookup(by_ids, ids);
+    if (!known) {
+        known = fact->read(r, ids);
+        g_hash_table_insert(by_ids, g_strdup(ids), known);
+    }
+    return known;
+}
+
+gconstpointer analysis_fact_of_run(analysis_results *r, const analysis_fact *fact, int64_t run_id)
+{
+    g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, run_id);
+    return analysis_fact_of(r, fact, id);
 }
 
 /* ---- queries ------------------------------------------------------------------------------ */
@@ -202,71 +224,6 @@ static analysis_sample query_sample(analysis_results *r, char *sql, const char *
     }
     g_free(sql);
     return analysis_sample_of((const double *)(const void *)values->data, values->len);
-}
-
-char *analysis_eventless_sql(const char *run_ids)
-{
-    /* A class of nodes has no count of outages, so its mean has to tell whether there were any. */
-    return g_strdup_printf(
-        "(m.value = 0 AND m.name GLOB 'failure_outage_[mp]*' AND (2 = (SELECT count(*)"
-        " FROM metric c WHERE c.run_id = m.run_id AND c.node_id IS NULL AND c.value = 0"
-        " AND c.name IN ('failure_nodes_hit', 'failure_nodes_unhurt'))"
-        " OR EXISTS (SELECT 1 FROM metric c"
-        " WHERE c.run_id = m.run_id AND c.node_id IS NULL AND c.value = 0"
-        " AND c.name = iif(instr(m.name, '@'), m.name, 'failure_outages')"
-        " AND c.name IN (SELECT name FROM metric WHERE run_id IN (%s) AND node_id IS NULL"
-        "  AND name GLOB 'failure_outage*' AND value > 0))))", run_ids);
-}
-
-/* GArrays of double, by the metric's name: "loss_ratio", or for an agent "load_bps ha0". */
-static GHashTable *read_all_metrics(analysis_results *r, const char *ids)
-{
-    GHashTable *all = g_hash_table_new_full(g_str_hash, g_str_equal, g_free,
-                                            (GDestroyNotify)g_array_unref);
-    g_autoptr(GString) key = g_string_new(NULL);
-    g_autofree char *eventless = analysis_eventless_sql(ids);
-    g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
-        "SELECT m.value, m.name, n.name FROM metric m LEFT JOIN node n ON n.run_id = m.run_id AND"
-        " n.node_id = m.node_id AND n.kind = 'home-agent' WHERE m.run_id IN (%s)"
-        " AND m.value IS NOT NULL AND (m.node_id IS NULL OR n.name IS NOT NULL) AND NOT %s", ids,
-        eventless);
-    while (analysis_row(r, s)) {
-        double value = sqlite3_column_double(s, 0);
-        const char *agent = (const char *)sqlite3_column_text(s, 2);
-        g_string_assign(key, (const char *)sqlite3_column_text(s, 1));
-        if (agent)
-            g_string_append_printf(key, " %s", agent);
-        GArray *values = g_hash_table_lookup(all, key->str);
-        if (!values)
-            g_hash_table_insert(all, g_strdup(key->str),
-                                values = g_array_new(FALSE, FALSE, sizeof(double)));
-        g_array_append_val(values, value);
-    }
-    return all;
-}
-
-analysis_sample analysis_metric(analysis_results *r, const analysis_runs *runs, const char *name)
-{
-    GHashTable *all = g_hash_table_lookup(r->metrics, runs->ids);
-    if (!all)
-        g_hash_table_insert(r->metrics, g_strdup(runs->ids), all = read_all_metrics(r, runs->ids));
-    const GArray *values = g_hash_table_lookup(all, name);
-    return analysis_sample_of(values ? (const double *)(const void *)values->data : NULL,
-                              values ? values->len : 0);
-}
-
-analysis_sample analysis_shown_metric(analysis_results *r, const analysis_runs *runs,
-                                      const char *name)
-{
-    return analysis_applies(analysis_metric_row_find(name), runs->policy)
-        ? analysis_metric(r, runs, name) : analysis_sample_of(NULL, 0);
-}
-
-analysis_sample analysis_agent_metric(analysis_results *r, const analysis_runs *runs,
-                                     const char *agent, const char *name)
-{
-    g_autofree char *key = g_strdup_printf("%s %s", name, agent);
-    return analysis_metric(r, runs, key);
 }
 
 /* Older files have no metric capacity_bps: there, divide the load in bit/s by the relative load. */

@@ -14,11 +14,24 @@
 typedef struct analysis_results {
     char *path;
     sqlite3 *db;
-    GHashTable *metrics;        /* cache of analysis_metric, by analysis_runs.ids */
+    GHashTable *facts;          /* what analysis_fact_of has read; may be NULL */
 } analysis_results;
 
 void analysis_results_close(analysis_results *results);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_results, analysis_results_close)
+
+/* Something that several displays need to know about runs, and that is therefore read only once. */
+typedef struct analysis_fact {
+    gpointer (*read)(analysis_results *results, const char *ids);   /* never returns NULL */
+    GDestroyNotify free;
+} analysis_fact;
+
+/* Both return what fact->read has made of these runs. It is kept until the file is closed. The
+ * address of `fact` identifies it. */
+gconstpointer analysis_fact_of(analysis_results *results, const analysis_fact *fact,
+                               const char *ids);
+gconstpointer analysis_fact_of_run(analysis_results *results, const analysis_fact *fact,
+                                   int64_t run_id);
 
 /* SQL: the point of a sweep to which a row of `run` belongs, as ", traffic.load = 90 %"; or "". */
 #define ANALYSIS_POINT \
@@ -58,20 +71,6 @@ GPtrArray *analysis_group_runs(analysis_results *results, const int64_t *run_ids
 /* run_ids for SQL's IN (): "1, 2, 3"; g_free. */
 char *analysis_ids(const GArray *run_ids);
 
-/* A run without any outage records 0 as the duration of outages. Averaged with runs that had
- * outages, that 0 would shorten the mean. Returns an SQL condition on `metric m` that selects these
- * values among the runs "1, 2, 5". If none of the runs had an outage, their 0 is kept, unless the
- * failed agents served no node, so that no outage could occur. g_free. */
-char *analysis_eventless_sql(const char *run_ids);
-
-/* A metric over these runs, of a whole run or of an agent. Runs without a value do not count. */
-analysis_sample analysis_metric(analysis_results *results, const analysis_runs *runs,
-                               const char *name);
-/* Like analysis_metric, but without values if the metric does not apply to the runs' policy. */
-analysis_sample analysis_shown_metric(analysis_results *results, const analysis_runs *runs,
-                                      const char *name);
-analysis_sample analysis_agent_metric(analysis_results *results, const analysis_runs *runs,
-                                     const char *agent, const char *name);
 /* run_ids: "1, 2, 3". Did agents of the same run have different capacities? Agents without a limit
  * or without load do not count. */
 bool analysis_unequal_agents(analysis_results *results, const char *run_ids);

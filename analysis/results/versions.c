@@ -27,6 +27,8 @@ typedef struct settings {
 
 bool analysis_key_matches(const char *pattern, const char *key)
 {
+    if (!strpbrk(pattern, "*?"))
+        return strcmp(pattern, key) == 0;
     const char *any_name = strstr(pattern, " *.");
     g_autofree char *unnamed = any_name
         ? g_strdup_printf("%.*s%s", (int)(any_name - pattern), pattern, any_name + 2) : NULL;
@@ -48,6 +50,26 @@ bool analysis_is_swept(const char *swept, const char *swept_value, const char *k
             g_strcmp0(swept_value, value) == 0);
 }
 
+static gpointer read_recorded_keys(analysis_results *r, const char *id)
+{
+    GArray *keys = g_array_new(FALSE, FALSE, sizeof(analysis_recorded_key));
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, g_ascii_strtoll(id, NULL, 10),
+        "SELECT ifnull(key, ''), ifnull(value, ''), " ANALYSIS_OF_ONE_RUN " FROM run_param"
+        " WHERE run_id = ?1 ORDER BY key");
+    while (analysis_row(r, s)) {
+        const analysis_recorded_key key = {analysis_column(s, 0), analysis_column(s, 1),
+                                           sqlite3_column_int(s, 2) != 0};
+        g_array_append_val(keys, key);
+    }
+    return keys;
+}
+
+const GArray *analysis_recorded_keys(analysis_results *r, int64_t run_id)
+{
+    static const analysis_fact fact = {read_recorded_keys, (GDestroyNotify)g_array_unref};
+    return analysis_fact_of_run(r, &fact, run_id);
+}
+
 /* swept: keys; NULL for older files, which do not record them. */
 static settings *hash_settings(analysis_results *r, int64_t run_id, const GPtrArray *swept)
 {
@@ -55,16 +77,16 @@ static settings *hash_settings(analysis_results *r, int64_t run_id, const GPtrAr
     g_autoptr(GPtrArray) values = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; swept && i < swept->len; i++)
         g_ptr_array_add(values, analysis_recorded(r, run_id, swept->pdata[i]));
-    g_autoptr(sqlite3_stmt) s = analysis_query(r, run_id,
-        "SELECT ifnull(key, ''), ifnull(value, ''), " ANALYSIS_OF_ONE_RUN " FROM run_param"
-        " WHERE run_id = ?1 AND key NOT IN ('policy.name', 'scenario.name', 'record.pcap',"
-        " 'scenario.replications') ORDER BY key");
-    while (analysis_row(r, s)) {
-        const char *key = analysis_column(s, 0), *value = analysis_column(s, 1);
-        g_autofree char *line = g_strdup_printf("%s=%s\n", key, value);
-        bool fixed = swept && !sqlite3_column_int(s, 2);
+    static const char *const unhashed[] = {"policy.name", "scenario.name", "record.pcap",
+                                           "scenario.replications", NULL};
+    const GArray *keys = analysis_recorded_keys(r, run_id);
+    ANALYSIS_EACH_IN(const analysis_recorded_key, k, keys) {
+        if (k->of_one_run && g_strv_contains(unhashed, k->key))
+            continue;
+        g_autofree char *line = g_strconcat(k->key, "=", k->value, "\n", NULL);
+        bool fixed = swept && !k->of_one_run;
         for (guint i = 0; fixed && i < swept->len; i++)
-            fixed = !analysis_is_swept(swept->pdata[i], values->pdata[i], key, value);
+            fixed = !analysis_is_swept(swept->pdata[i], values->pdata[i], k->key, k->value);
         g_checksum_update(a, (const guchar *)line, -1);
         if (fixed)
             g_checksum_update(b, (const guchar *)line, -1);

@@ -13,6 +13,14 @@
                             " 'scenario.name', 'scenario.replications', 'scenario.seed'," \
                             " 'scenario.traffic-seed', 'scenario.decision-seed'))"
 
+typedef struct analysis_recorded_key {
+    const char *key, *value;    /* interned */
+    bool of_one_run;            /* see ANALYSIS_OF_ONE_RUN */
+} analysis_recorded_key;
+
+/* Returns a borrowed array with an analysis_recorded_key for each key of the run, sorted by key. */
+const GArray *analysis_recorded_keys(analysis_results *results, int64_t run_id);
+
 /* Does a swept key, which may be a pattern, select this key? As in a scenario file, `traffic *`
  * includes the section without a name. */
 bool analysis_key_matches(const char *pattern, const char *key);

@@ -44,6 +44,16 @@ analysis_sample analysis_sample_of(const double *x, size_t n)
     return s;
 }
 
+analysis_sample analysis_sample_of_known(const double *x, size_t n)
+{
+    g_autofree double *known = g_new(double, MAX(n, 1));
+    size_t k = 0;
+    for (size_t i = 0; i < n; i++)
+        if (!isnan(x[i]))
+            known[k++] = x[i];
+    return analysis_sample_of(known, k);
+}
+
 /* ---- Student's t ---------------------------------------------------------------------------- */
 
 double analysis_t_half(const analysis_sample *s, double level)
@@ -386,6 +396,20 @@ analysis_paired analysis_pair(const double *a, const double *b, size_t n, double
         p.interval = p.guess;
     relate(&p, a, d, level);
     return p;
+}
+
+analysis_paired analysis_pair_known(const double *a, const double *b, size_t n, double target,
+                                    double level)
+{
+    g_autofree double *x = g_new(double, MAX(n, 1)), *y = g_new(double, MAX(n, 1));
+    size_t k = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (isnan(a[i]) || isnan(b[i]))
+            continue;
+        x[k] = target != 0 ? fabs(a[i] - target) : a[i];
+        y[k++] = target != 0 ? fabs(b[i] - target) : b[i];
+    }
+    return analysis_pair(x, y, k, level);
 }
 
 /* ---- a ratio of means ----------------------------------------------------------------------- */

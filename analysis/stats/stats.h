@@ -21,6 +21,8 @@ typedef struct analysis_sample {
 } analysis_sample;
 
 analysis_sample analysis_sample_of(const double *x, size_t n);
+/* Like analysis_sample_of, but skips the values that are NAN. */
+analysis_sample analysis_sample_of_known(const double *x, size_t n);
 
 /* ---- intervals of a mean --------------------------------------------------------------------
  *
@@ -110,3 +112,7 @@ typedef struct analysis_paired {
 /* Compare b with a. `relative_interval` is that of a ratio estimator: r = `relative`, plus the
  * interval of the mean of (b - a) - r a, divided by a's mean. */
 analysis_paired analysis_pair(const double *a, const double *b, size_t n, double level);
+/* Like analysis_pair, but skips the pairs in which a value is NAN. Unless `target` is 0, it
+ * compares the distances from that value. */
+analysis_paired analysis_pair_known(const double *a, const double *b, size_t n, double target,
+                                    double level);

@@ -10,13 +10,12 @@
 #include "analysis/results/clock.h"
 #include "analysis/load/distribution.h"
 #include "analysis/accuracy/failure_loss.h"
-#include "analysis/compare/compare.h"
 #include "analysis/base/grid.h"
 #include "analysis/results/losses.h"
-#include "analysis/accuracy/omitted.h"
 #include "analysis/load/samples.h"
 #include "analysis/results/open.h"
 #include "analysis/results/scale_label.h"
+#include "analysis/table/cell.h"
 
 enum {
     WIDTH = 80,
@@ -28,8 +27,6 @@ enum {
     MAX_AGENTS = 16,        /* agents that are shown one by one */
     MAX_BRIEF_AGENTS = 8
 };
-
-static const double LEVEL = 0.95;       /* confidence level of intervals */
 
 typedef struct row {
     const char *metric;
@@ -119,9 +116,6 @@ typedef struct table {
     GString *out;
 } table;
 
-/* A metric without a name, whose format suits counts of packets. */
-static const analysis_metric_row count;
-
 /* ---- cells -------------------------------------------------------------------------------- */
 
 static const char *summary_paint(const table *t, const char *code)
@@ -142,29 +136,17 @@ static void put_summary_label(table *t, const char *label)
     g_string_append_printf(t->out, "%s%*s", label, MAX(pad, 0), "");
 }
 
-/* A mean, if possible with its interval or standard deviation; "-" if there is no value. */
-static const char *cell_text(const table *t, const analysis_metric_row *as,
-                             const analysis_sample *v)
+static const char *summary_cell_text(const table *t, const analysis_cell *cell)
 {
-    if (v->n == 0)
-        return "-";
-    if (v->n == 1 || v->sd == 0)
-        return analysis_value_text(as->unit, v->mean);
-    if (v->n < analysis_fewest_runs(LEVEL))
-        return analysis_value_spread(as->unit, v->mean, v->sd);
-    g_autofree char *text = analysis_mean_text(as, v, LEVEL, t->style);
-    return analysis_print("%s", text);
+    return analysis_cell_text(cell, ANALYSIS_CELL_SPREAD, t->style);
 }
 
-/* Marks a lower bound, and a mean of only some runs, whose number then replaces the spread. */
-static const char *marked_cell_text(const table *t, const analysis_runs *runs,
-                                    const analysis_metric_row *as, const analysis_sample *v)
+/* `as` is explained at analysis_plain_cell. */
+static const char *summary_sample_text(const table *t, const analysis_metric_row *as,
+                                       const analysis_sample *sample)
 {
-    const char *some = as->name ? analysis_runs_mark(v->n, runs->run_ids->len) : "";
-    const analysis_accuracy accuracy = analysis_runs_accuracy(t->results, runs, as);
-    return analysis_print("%s%s%s", analysis_accuracy_mark(&accuracy, t->style),
-                          *some ? analysis_value_text(as->unit, v->mean) : cell_text(t, as, v),
-                          some);
+    const analysis_cell cell = analysis_plain_cell(as, sample);
+    return summary_cell_text(t, &cell);
 }
 
 static const char *row_label_of(const table *t, const analysis_metric_row *m)
@@ -188,13 +170,11 @@ static const char *row_label_of(const table *t, const analysis_metric_row *m)
 
 /* ---- rows --------------------------------------------------------------------------------- */
 
-/* No value is highlighted as the best: that takes the tests and the caveats of `compare`. */
-static void put_summary_row(table *t, const char *label, const analysis_metric_row *as,
-                            const analysis_sample *values)
+static void put_count_row(table *t, const char *label, const analysis_sample *values)
 {
     put_summary_label(t, label);
     for (guint i = 0; i < t->n; i++)
-        put_right(t->out, marked_cell_text(t, t->columns[i], as, &values[i]), t->width, "", "");
+        put_right(t->out, summary_sample_text(t, NULL, &values[i]), t->width, "", "");
     g_string_append_c(t->out, '\n');
 }
 
@@ -204,21 +184,26 @@ static void put_heading(table *t, const char *text)
                            summary_paint(t, "\033[0m"));
 }
 
-/* Returns false if all columns are 0 or empty. */
+/* Returns false if all columns are 0 or empty. No value is highlighted as the best, since that
+ * takes the tests of `compare`. */
 static bool put_metric_row(table *t, const analysis_metric_row *m, bool always)
 {
-    g_autofree analysis_sample *values = g_new(analysis_sample, t->n);
+    g_autofree analysis_cell *cells = g_new(analysis_cell, t->n);
     /* Only runs with a failure have a downtime, and then even a value of 0 is their main result. */
     const bool shows_zero = strcmp(m->name, "downtime_per_node") == 0;
     bool any = false;
     for (guint i = 0; i < t->n; i++) {
-        values[i] = analysis_metric(t->results, t->columns[i], m->name);
-        any = any || (values[i].n > 0 && (values[i].mean != 0 || shows_zero));
+        cells[i] = analysis_cell_of(t->results, t->columns[i], m->name);
+        any = any || (cells[i].sample.n > 0 && (cells[i].sample.mean != 0 || shows_zero));
     }
+    if (!any && !(always && (m->scales || !t->is_sample)))
+        return false;
     const char *label = m->of_class ? analysis_print("    %s", m->of_class)
                                     : analysis_print("  %s", row_label_of(t, m));
-    if (any || (always && (m->scales || !t->is_sample)))
-        put_summary_row(t, label, m, values);
+    put_summary_label(t, label);
+    for (guint i = 0; i < t->n; i++)
+        put_right(t->out, summary_cell_text(t, &cells[i]), t->width, "", "");
+    g_string_append_c(t->out, '\n');
     return any;
 }
 
@@ -301,7 +286,7 @@ static void put_agent_row(table *t, const analysis_table_row *line, bool bars)
         if (bars && line->utilisation && line->cells[i].n > 0)
             put_utilisation(t, &line->cells[i]);
         else
-            put_right(t->out, cell_text(t, &line->as, &line->cells[i]), t->width, "", "");
+            put_right(t->out, summary_sample_text(t, &line->as, &line->cells[i]), t->width, "", "");
     g_string_append_c(t->out, '\n');
 }
 
@@ -331,7 +316,7 @@ static void put_summary_kinds(table *t, const char *heading, const char *from, c
         for (guint i = 0; i < t->n; i++)
             values[i] = analysis_sum(t->results, t->columns[i], from, column, kind, unit);
         g_autofree char *label = g_strdup_printf("  %s", kind);
-        put_summary_row(t, label, &count, values);
+        put_count_row(t, label, values);
     }
     if (kinds->len > most)
         g_string_append_printf(t->out, "  ... and %u more\n", kinds->len - most);
@@ -342,7 +327,7 @@ static void put_counted_losses(table *t, analysis_sample *values)
     for (guint i = 0; i < t->n; i++)
         values[i] = analysis_metric(t->results, t->columns[i], "lost_packets");
     if (values[0].n > 0)
-        put_summary_row(t, "  counted after the warm-up", &count, values);
+        put_count_row(t, "  counted after the warm-up", values);
 }
 
 /* The table of losses is printed even if nothing was lost. It includes the warm-up, so its total is
@@ -357,7 +342,7 @@ static void put_summary_losses(table *t)
             values[i] = analysis_loss_value(t->results, t->columns[i], line);
         const char *expected = analysis_cause_row(line->cause);
         g_autofree char *label = g_strdup_printf("  %s", expected ? expected : line->words);
-        put_summary_row(t, label, &count, values);
+        put_count_row(t, label, values);
         if (expected)
             g_string_append_printf(t->out, "    (%s)\n", line->words);
         if (line->kind == ANALYSIS_LOSS_ALL)
@@ -531,12 +516,12 @@ static void put_summary_title(analysis_results *r, const analysis_style *style, 
 /* Explains the number that follows a mean. */
 static void put_deviation(const GPtrArray *groups, const analysis_style *style, GString *out)
 {
-    size_t most = 0, enough = analysis_fewest_runs(LEVEL);
+    size_t most = 0, enough = analysis_fewest_runs(ANALYSIS_LEVEL);
     for (guint i = 0; i < groups->len; i++)
         most = MAX(most, ((analysis_runs *)g_ptr_array_index(groups, i))->run_ids->len);
     if (most >= enough)
         g_string_append_printf(out, "Means over replications with %g %% confidence intervals\n",
-                               100 * LEVEL);
+                               100 * ANALYSIS_LEVEL);
     else if (most > 1)
         g_string_append_printf(out, "Means over replications (standard deviation; confidence "
                                "intervals need %zu)\n", enough);
@@ -568,9 +553,9 @@ static void add_metric_column(const table *t, const row *of, analysis_grid *grid
     g_autofree const char **cells = g_new(const char *, t->n);
     bool is_shown = of->always && (m->scales || !t->is_sample);
     for (guint i = 0; i < t->n; i++) {
-        const analysis_sample value = analysis_metric(t->results, t->columns[i], m->name);
-        is_shown = is_shown || (value.n > 0 && value.mean != 0);
-        cells[i] = marked_cell_text(t, t->columns[i], m, &value);
+        const analysis_cell cell = analysis_cell_of(t->results, t->columns[i], m->name);
+        is_shown = is_shown || (cell.sample.n > 0 && cell.sample.mean != 0);
+        cells[i] = summary_cell_text(t, &cell);
     }
     if (is_shown)
         analysis_grid_add(grid, row_label_of(t, m), cells);
@@ -580,7 +565,7 @@ static void add_load_column(const table *t, const analysis_table_row *line, anal
 {
     g_autofree const char **cells = g_new(const char *, t->n);
     for (guint i = 0; i < t->n; i++)
-        cells[i] = cell_text(t, &line->as, &line->cells[i]);
+        cells[i] = summary_sample_text(t, &line->as, &line->cells[i]);
     const bool is_load = line->as.name != NULL;
     analysis_grid_add(grid, analysis_print("%s%s", is_load ? "mean load: " : "", line->label),
                       cells);
@@ -618,9 +603,8 @@ static bool fits_columns(const table *t)
     for (size_t k = 0; k < G_N_ELEMENTS(brief_rows); k++) {
         const analysis_metric_row *m = analysis_metric_row_find(brief_rows[k].metric);
         for (guint i = 0; i < t->n; i++) {
-            const analysis_sample value = analysis_metric(t->results, t->columns[i], m->name);
-            const char *cell = marked_cell_text(t, t->columns[i], m, &value);
-            if (g_utf8_strlen(cell, -1) >= summary_column_width(t->n))
+            const analysis_cell cell = analysis_cell_of(t->results, t->columns[i], m->name);
+            if (g_utf8_strlen(summary_cell_text(t, &cell), -1) >= summary_column_width(t->n))
                 return false;
         }
     }

@@ -1,0 +1,43 @@
+/* The metrics that runs have recorded. Each run is read once, and kept until the results file is
+ * closed. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/results/metrics.h"
+#include "analysis/results/results.h"
+
+typedef struct analysis_run_values {
+    int64_t run_id, replication;
+    GPtrArray *names;           /* of the metrics of the whole run and of its classes; interned */
+    /* The next two are read by analysis_run_value. */
+    GHashTable *places;         /* 1 + the index in `values`, by name; shared by all runs */
+    GArray *values;             /* double */
+} analysis_run_values;
+
+/* Both return borrowed data. `ids` is a list such as "1, 2, 5". The array has an
+ * analysis_run_values for each run, in the order of their identifiers. */
+const analysis_run_values *analysis_values_of_run(analysis_results *results, int64_t run_id);
+const GPtrArray *analysis_values_of_runs(analysis_results *results, const char *ids);
+
+/* Returns NAN if the run has no value of this metric. */
+double analysis_run_value(const analysis_run_values *run, const char *name);
+
+/* A run without any outage records 0 as the duration of outages. Averaged with runs that had
+ * outages, that 0 would shorten the mean. If none of the runs had an outage, their 0 is kept,
+ * unless the failed agents served no node, so that no outage could occur.
+ * `values` has the metric's value for each analysis_run_values of `runs`. This function replaces
+ * those zeros by NAN, and returns their number. */
+size_t analysis_drop_eventless(const GPtrArray *runs, const analysis_metric_row *row,
+                               double *values);
+/* Returns the value of each analysis_run_values of `runs`, or NAN where it has none or is
+ * eventless. Free the array with g_free. */
+double *analysis_metric_values(const GPtrArray *runs, const char *name);
+
+/* A metric over these runs, of a whole run or of an agent. Runs without a value do not count. */
+analysis_sample analysis_metric(analysis_results *results, const analysis_runs *runs,
+                                const char *name);
+analysis_sample analysis_agent_metric(analysis_results *results, const analysis_runs *runs,
+                                      const char *agent, const char *name);
+/* Like analysis_metric, but without values if the metric does not apply to the runs' policy. */
+analysis_sample analysis_shown_metric(analysis_results *results, const analysis_runs *runs,
+                                      const char *name);
