@@ -15,10 +15,18 @@ bool analysis_bad(GError **error, const char *format, ...)
 }
 
 static GError *query_error;
+static void (*query_error_handler)(GError *error);
+
+void analysis_on_query_error(void (*handler)(GError *error))
+{
+    query_error_handler = handler;
+}
 
 void analysis_keep_query_error(GError *error)
 {
-    if (query_error)
+    if (query_error_handler)
+        query_error_handler(error);
+    else if (query_error)
         g_error_free(error);
     else
         query_error = error;

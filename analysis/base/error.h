@@ -14,10 +14,12 @@ enum { ANALYSIS_ERROR_BAD = 2, ANALYSIS_ERROR_CANNOT = 3 };
 /* Set an error with the code BAD. Returns false. */
 bool analysis_bad(GError **error, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
-/* The first failed query of a results file is kept for the whole process. Values that are read
- * after it mean nothing, so the functions that print output, write files or start runs refuse to
- * work until the command has ended and reported it. Callers of queries need not check each one. */
+/* Values that are read after a failed query of a results file mean nothing, and callers do not
+ * check each query. The program therefore sets a handler that ends it. Without a handler, as in
+ * unit tests, the first error is kept for the whole process. */
 
+/* The handler takes ownership of the error. */
+void analysis_on_query_error(void (*handler)(GError *error));
 /* Takes ownership of `error`. */
 void analysis_keep_query_error(GError *error);
 /* False with *error if a query has failed. */

@@ -94,8 +94,6 @@ bool capacity_store(const GPtrArray *years, analysis_results *results, const cha
             if (capacity_crash_search(a, i))
                 add_policy_runs(a, capacity_crash_search(a, i), crashes);
         }
-    if (!analysis_queries_succeeded(error))
-        return false;
     g_autoptr(sim_record) record = sim_record_open(db, error);
     return record && sim_record_answer(record, texts, runs, crashes, error);
 }

@@ -4,7 +4,6 @@
 
 #include <stdio.h>
 
-#include "analysis/base/error.h"
 #include "analysis/notes/print.h"
 #include "sim/common/say.h"
 
@@ -31,8 +30,7 @@ void sim_cli_tell_notes(const GPtrArray *notes, bool details)
     g_autoptr(GString) lines = g_string_new(NULL);
     analysis_notes_announce(notes, details, lines);
     g_autofree char *clean = sim_cli_clean(lines->str, "\n");
-    if (analysis_queries_succeeded(NULL))
-        fputs(clean, stderr);
+    fputs(clean, stderr);
 }
 
 void sim_cli_tell_note(const char *id, const char *subject, double value)

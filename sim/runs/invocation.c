@@ -124,10 +124,13 @@ static const char *job_of(const char *policy, const char *hashes)
 static void choose_series(sim_record *record, const char *policy, const char *hashes)
 {
     const char *job = current.resumes ? job_of(policy, hashes) : NULL;
+    GError *error = NULL;
     g_autofree char *resumed =
-        job && !sim_reuse_given.rerun ? sim_series_unfinished(record, job) : NULL;
-    g_autofree char *reused =
-        sim_reuse_given.reuse ? sim_series_newest(record, policy, sim_code_version, hashes) : NULL;
+        job && !sim_reuse_given.rerun ? sim_series_unfinished(record, job, &error) : NULL;
+    g_autofree char *reused = sim_reuse_given.reuse && !error
+        ? sim_series_newest(record, policy, sim_code_version, hashes, &error) : NULL;
+    if (error)
+        analysis_keep_query_error(error);
     program_series *p = resumed ? add_series(policy, SERIES_RESUMED, resumed)
                       : reused ? add_series(policy, SERIES_REUSED, reused)
                                : add_series(policy, SERIES_NEW, invocation_name());
