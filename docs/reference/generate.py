@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Write the reference pages from what `mip6sim help` and `mip6sim list` print.
 
-Usage: generate.py BINARY DIRECTORY. `make docs` writes them into docs/reference, and `make check`
+Usage: generate.py BINARY DIRECTORY. `make docs` writes them into docs/reference, and CI
 compares the committed pages with a fresh set.
 """
 
