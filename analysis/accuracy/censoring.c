@@ -64,7 +64,7 @@ static bool lacks_download_rows(analysis_results *r, const char *run_ids)
         "  AND key = 'record.downloads' AND value = 'off'))", run_ids);
 }
 
-analysis_censoring analysis_censoring_of(analysis_results *r, const analysis_cases *cases)
+static analysis_censoring count_censored(analysis_results *r, const analysis_cases *cases)
 {
     if (cases->kind == ANALYSIS_NO_CASES ||
         (cases->kind == ANALYSIS_DOWNLOADS && lacks_download_rows(r, cases->run_ids)))
@@ -77,6 +77,22 @@ analysis_censoring analysis_censoring_of(analysis_results *r, const analysis_cas
         return (analysis_censoring){0};
     return (analysis_censoring){sqlite3_column_double(s, 0), sqlite3_column_double(s, 1),
                                 sqlite3_column_double(s, 2), sqlite3_column_double(s, 3)};
+}
+
+static gpointer count_censored_outages(analysis_results *r, const char *ids)
+{
+    const analysis_censoring all = count_censored(r, &(analysis_cases){ANALYSIS_OUTAGES, ids,
+                                                                       NULL, 0});
+    return g_memdup2(&all, sizeof all);
+}
+
+/* Each metric of outages asks for the counts over all nodes and failures, so these are kept. */
+analysis_censoring analysis_censoring_of(analysis_results *r, const analysis_cases *cases)
+{
+    static const analysis_fact fact = {count_censored_outages, g_free};
+    if (cases->kind != ANALYSIS_OUTAGES || cases->of_class || cases->failure != 0)
+        return count_censored(r, cases);
+    return *(const analysis_censoring *)analysis_fact_of(r, &fact, cases->run_ids);
 }
 
 double analysis_time_cut_by_end(analysis_results *r, const analysis_cases *cases)

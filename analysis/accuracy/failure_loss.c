@@ -28,11 +28,8 @@ double analysis_outage_loss_share(analysis_results *r, const analysis_runs *runs
 
 /* A row of failure_traffic has the end of its second. The windows of a failure follow each other
  * from its start, or from the end of the warm-up, and the last one may outlast the failure. */
-analysis_peak_loss analysis_peak_failure_loss(analysis_results *r, const analysis_runs *runs)
+static gpointer read_peak_loss(analysis_results *r, const char *ids)
 {
-    const analysis_peak_loss unknown = {NAN, NAN};
-    if (!analysis_has_table(r, "failure_traffic"))
-        return unknown;
     g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
         "WITH periods AS (SELECT DISTINCT run_id, max(began_ns, 1e9 * quantity(value)) AS from_ns,"
         "  coalesce(ended_ns, 9e18) AS to_ns FROM run_param CROSS JOIN failure USING (run_id)"
@@ -44,8 +41,15 @@ analysis_peak_loss analysis_peak_failure_loss(analysis_results *r, const analysi
         "  GROUP BY run_id, from_ns, to_ns, CAST((t_ns - from_ns - 1) / 10e9 AS INTEGER)"
         "  HAVING count(*) = 10)"
         " SELECT avg(peak), max(peak)"
-        " FROM (SELECT max(ratio) AS peak FROM windows GROUP BY run_id)", runs->ids);
-    if (!analysis_row(r, s) || sqlite3_column_type(s, 0) == SQLITE_NULL)
-        return unknown;
-    return (analysis_peak_loss){sqlite3_column_double(s, 0), sqlite3_column_double(s, 1)};
+        " FROM (SELECT max(ratio) AS peak FROM windows GROUP BY run_id)", ids);
+    analysis_peak_loss peak = {NAN, NAN};
+    if (analysis_row(r, s) && sqlite3_column_type(s, 0) != SQLITE_NULL)
+        peak = (analysis_peak_loss){sqlite3_column_double(s, 0), sqlite3_column_double(s, 1)};
+    return g_memdup2(&peak, sizeof peak);
+}
+
+analysis_peak_loss analysis_peak_failure_loss(analysis_results *r, const analysis_runs *runs)
+{
+    static const analysis_fact fact = {read_peak_loss, g_free};
+    return *(const analysis_peak_loss *)analysis_fact_of(r, &fact, runs->ids);
 }

@@ -17,11 +17,12 @@ typedef struct queue_range {
 
 bool analysis_has_constant_conditions(analysis_results *results, int64_t run_id)
 {
-    return !analysis_any(results, "SELECT 1 FROM run_param WHERE run_id = %" G_GINT64_FORMAT
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, run_id,
+        "SELECT 1 FROM run_param WHERE run_id = ?1"
         " AND ((key GLOB 'home-agent *.fail' OR key GLOB 'traffic*.schedule'"
         " OR key GLOB 'failure *.kind') AND value <> ''"
-        " OR (key GLOB 'traffic*.stop' OR key GLOB 'home-agent *.join') AND value <> '0 s')",
-        run_id);
+        " OR (key GLOB 'traffic*.stop' OR key GLOB 'home-agent *.join') AND value <> '0 s')");
+    return !analysis_row(results, s);
 }
 
 /* The queue over the samples from..to-1, of which there must be at least one. */

@@ -26,7 +26,6 @@ static void pairing_free(gpointer p)
     analysis_pairing *x = p;
     g_free(x->run_ids);
     g_free(x->cut_s);
-    g_free(x->had_full_queue);
     g_free(x);
 }
 
@@ -41,6 +40,7 @@ void analysis_comparison_free(analysis_comparison *c)
     g_ptr_array_unref(c->selection);
     g_ptr_array_free(c->losses, TRUE);
     g_strfreev(c->policies);
+    g_free(c->had_full_queue);
     g_free(c->path);
     g_free(c->scenario);
     g_free(c->code_version);
@@ -188,14 +188,6 @@ char *analysis_compare_ids(const analysis_comparison *c, guint policy)
                 g_string_append_printf(ids, "%s%" G_GINT64_FORMAT, ids->len ? ", " : "",
                                        pair->run_ids[k]);
     return g_string_free(ids, FALSE);
-}
-
-guint analysis_compare_full_runs(const analysis_comparison *c, guint policy)
-{
-    guint runs = 0;
-    ANALYSIS_EACH(const analysis_pairing, pair, c->pairs)
-        runs += pair->had_full_queue[policy];
-    return runs;
 }
 
 int analysis_compare_widest(const analysis_comparison *c)

@@ -98,14 +98,16 @@ static bool cannot_share(sqlite3 *db, const char *absolute)
 static int open_results_file(const char *absolute, sqlite3 **db)
 {
     if (!only_readable(absolute)) {
-        int rc = sqlite3_open_v2(absolute, db, SQLITE_OPEN_READWRITE, NULL);
+        /* NOMUTEX: only one thread uses a connection. */
+        int rc = sqlite3_open_v2(absolute, db, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, NULL);
         if (rc != SQLITE_OK || !cannot_share(*db, absolute) || !is_at_rest(absolute))
             return rc;
         sqlite3_close(*db);
     }
     g_autofree char *escaped = g_uri_escape_string(absolute, "/", FALSE);
     g_autofree char *uri = g_strconcat("file:", escaped, "?immutable=1", NULL);
-    return sqlite3_open_v2(uri, db, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, NULL);
+    return sqlite3_open_v2(uri, db, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI | SQLITE_OPEN_NOMUTEX,
+                           NULL);
 }
 
 #define PLAN_RUN_COLUMNS \

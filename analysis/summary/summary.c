@@ -156,7 +156,7 @@ static const char *row_label_of(const table *t, const analysis_metric_row *m)
         return "peak agent queue, packets";
     if (!t->style->brief && strcmp(m->name, "moves_failed") == 0)
         return "reassignments failed";      /* which scripts expect; see put_failed_moves */
-    /* Scripts expect these shorter labels. A heading or a remark supplies what they lack. */
+    /* Scripts expect these shorter labels. A heading or a note supplies what they lack. */
     static const char *const released[][2] = {{"settling_time", "settling time"},
                                               {"failure_nodes_hit", "nodes hit by failures"},
                                               {"return_share_time", "return to 80 % load"},
@@ -438,7 +438,7 @@ static void put_brief_agents(table *t)
     }
 }
 
-/* Without this remark, a policy whose reassignments all fail would seem to cause no outage. */
+/* Without this note, a policy whose reassignments all fail would seem to cause no outage. */
 static void put_failed_moves(table *t)
 {
     bool any = false;
@@ -637,7 +637,7 @@ static GPtrArray *complete_groups(analysis_results *r, const char *ids)
 }
 
 /* The summary covers only the complete runs. If no run is complete, it has no tables, and its title
- * and remarks describe the interrupted runs. */
+ * and notes describe the interrupted runs. */
 static void summarise_text(analysis_results *r, const GPtrArray *all, const analysis_style *style,
                            GString *out)
 {
