@@ -210,14 +210,14 @@ static void check_choice(analysis_results *r, const analysis_choice *choice)
 {
     g_autofree char *ids = analysis_ids(choice->run_ids);
     cr_assert_gt(choice->run_ids->len, 0);
-    cr_assert_not(analysis_any(r, "SELECT 1 FROM run WHERE run_id IN (%s) HAVING"
+    cr_assert_not(analysis_any(r, "SELECT 1 FROM run WHERE run_id IN (%s) GROUP BY NULL HAVING"
         " count(DISTINCT scenario) > 1 OR count(DISTINCT code_version) > 1 OR"
         " sum(status <> 'complete') > 0", ids), "%s", ids);
     cr_assert_not(analysis_any(r, "SELECT 1 FROM run JOIN run_param USING (run_id)"
         " WHERE run_id IN (%s) AND key = 'policy.light' GROUP BY policy"
         " HAVING count(DISTINCT value) > 1", ids), "%s", ids);
     cr_assert_not(analysis_any(r, "SELECT 1 FROM run_param p WHERE run_id IN (%s)"
-        " AND key = 'home-agents.count' HAVING count(DISTINCT value) > 1 AND"
+        " AND key = 'home-agents.count' GROUP BY NULL HAVING count(DISTINCT value) > 1 AND"
         " sum(NOT EXISTS (SELECT 1 FROM sweep_point s WHERE (s.key, s.value) = (p.key, p.value)))"
         " > 0", ids), "%s", ids);
     cr_assert_not(analysis_any(r, "SELECT 1 FROM run JOIN run_param USING (run_id)"
