@@ -198,6 +198,11 @@ bool analysis_plot_clip(const analysis_plot *plot, double *from_s, double *to_s)
 /* Make x a time axis, by the clock if the runs have one. Call it after analysis_plot_panel.
  * labelled: false for a panel that has another below it. */
 void analysis_plot_time_axis(analysis_plot *plot, double from_s, double to_s, bool labelled);
+/* These two make a time axis without and with labels, for users' figures that set the axis before
+ * they start a panel. `most` is ignored, because the width of the labels decides the number of
+ * tics. */
+void analysis_plot_time(analysis_plot *plot, double from_s, double to_s, int most);
+void analysis_plot_time_labels(analysis_plot *plot, double from_s, double to_s, int most);
 
 /* Shade the warm-up of a run in the following panels. The label of the time axis explains it. */
 void analysis_plot_warm_up(analysis_plot *plot, int64_t run_id, double from_s);

@@ -74,6 +74,17 @@ static const char *time_axis_words(const analysis_plot *p)
     return analysis_print("%s%s", time, p->shaded ? " (shaded: warm-up)" : "");
 }
 
+void analysis_plot_time(analysis_plot *p, double from_s, double to_s, G_GNUC_UNUSED int most)
+{
+    put_time_tics(p, from_s, to_s, false);
+}
+
+void analysis_plot_time_labels(analysis_plot *p, double from_s, double to_s, G_GNUC_UNUSED int most)
+{
+    put_time_tics(p, from_s, to_s, true);
+    analysis_plot_add(p, "set xlabel '%s'", time_axis_words(p));
+}
+
 analysis_time_range analysis_plot_window(analysis_plot *p, double from_s, double to_s)
 {
     const double *from = p->options->from_s, *to = p->options->to_s;
