@@ -10,6 +10,7 @@ typedef struct analysis_text_page {
     const analysis_comparison *c;
     const analysis_style *style;
     GString *out;
+    analysis_legend *legend;            /* of the cells printed so far; or NULL */
     bool marks_doubts;                  /* mark undecided differences and withheld verdicts */
     const analysis_metric_row *above;   /* metric of the row above, as for all nodes */
 } analysis_text_page;
@@ -27,8 +28,7 @@ bool analysis_has_shown_values(const analysis_text_page *p, const analysis_compa
 
 /* Appends the lines of c->selection. */
 void analysis_put_selection(const analysis_text_page *p);
-/* Explains the marks in the tables of these comparisons, which begin at `start` in p->out. */
-void analysis_put_table_legend(const analysis_text_page *p, const GPtrArray *comparisons,
-                               gsize start);
+/* Explains the marks in the tables of these comparisons. */
+void analysis_put_table_legend(const analysis_text_page *p, const GPtrArray *comparisons);
 /* Appends what --details adds below the tables of means. */
 void analysis_put_details(analysis_text_page *p);

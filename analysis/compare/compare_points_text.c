@@ -62,6 +62,7 @@ static char **point_column_of(const analysis_text_page *p, const GPtrArray *poin
     for (guint i = 0; i < points->len; i++) {
         const analysis_text_page at = page_at_point(p, points->pdata[i]);
         const analysis_compared *m = analysis_compare_metric(at.c, metric);
+        p->legend->has_empty_cells |= !m;
         cells[i + 1] = g_strdup(m ? analysis_judged_cell_text(&at, m, policy) : "-");
     }
     return cells;
@@ -171,19 +172,19 @@ static bool has_untested_point(const GPtrArray *points)
 void analysis_points_text(const GPtrArray *points, const char *x, const analysis_style *style,
                           GString *out)
 {
-    const analysis_text_page p = {analysis_comparison_at(points, 0), style, out,
+    analysis_legend legend = {0};
+    const analysis_text_page p = {analysis_comparison_at(points, 0), style, out, &legend,
                                   .marks_doubts = true};
     const char *pairs = analysis_points_pairs(points);
     analysis_format_wrap_to(out, analysis_style_width(style), analysis_print(
         "%s: %u points of %s, with %s paired replication%s each", p.c->scenario, points->len, x,
         pairs, strcmp(pairs, "1") != 0 ? "s" : ""));
     analysis_put_selection(&p);
-    const gsize start = out->len;
     put_points_table(&p, points);
     g_autoptr(GPtrArray) comparisons = g_ptr_array_new();
     ANALYSIS_EACH(const analysis_point, point, points)
         g_ptr_array_add(comparisons, point->c);
-    analysis_put_table_legend(&p, comparisons, start);
+    analysis_put_table_legend(&p, comparisons);
     if (has_untested_point(points))
         g_string_append(out, "Points with one replication are not tested (try -r 20)\n");
 }

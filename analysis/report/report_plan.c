@@ -96,7 +96,6 @@ static void put_plan_points(analysis_page *page)
 {
     g_autoptr(GArray) points = analysis_plan_points(page->results);
     g_autoptr(GPtrArray) metrics = further_plan_metrics(page->results);
-    const gsize start = page->out->len;
     const bool grows = analysis_any(page->results, "SELECT 1 FROM plan_run WHERE year > 0");
     analysis_page_put(page, "<h2 id=\"tried\">Values tried</h2>\n<div class=\"scroll\"><table>\n"
                       "<thead><tr><th>policy</th><th>value</th><th>satisfied</th><th>failure</th>"
@@ -125,7 +124,6 @@ static void put_plan_points(analysis_page *page)
         analysis_page_put(page, "</tr>\n");
     }
     analysis_page_table_end(page);
-    analysis_page_marks(page, start);
     put_plan_sentences(page, "'footnote'");
 }
 

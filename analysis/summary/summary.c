@@ -113,6 +113,7 @@ typedef struct table {
     int width;              /* of a column */
     char *ids;              /* ids of its runs: "1, 2, 5" */
     bool is_sample;         /* some run simulated only a sample of the sessions */
+    analysis_legend *legend;    /* shared by all tables */
     GString *out;
 } table;
 
@@ -138,7 +139,7 @@ static void put_summary_label(table *t, const char *label)
 
 static const char *summary_cell_text(const table *t, const analysis_cell *cell)
 {
-    return analysis_cell_text(cell, ANALYSIS_CELL_SPREAD, t->style);
+    return analysis_cell_text(cell, ANALYSIS_CELL_SPREAD, t->style, t->legend);
 }
 
 /* `as` is explained at analysis_plain_cell. */
@@ -540,7 +541,7 @@ static void put_in_parts(const table *whole, void (*put)(table *t))
         const guint n = MIN(FITTING, whole->n - i);
         g_autofree char *ids = join_ids(whole->columns + i, n);
         table t = {.results = whole->results, .style = whole->style, .columns = whole->columns + i,
-                   .n = n, .width = summary_column_width(n), .ids = ids,
+                   .n = n, .width = summary_column_width(n), .ids = ids, .legend = whole->legend,
                    .is_sample = analysis_scale_of(whole->results, ids) > 1, .out = whole->out};
         g_string_append(t.out, i ? "\n" : "");
         put(&t);
@@ -550,15 +551,19 @@ static void put_in_parts(const table *whole, void (*put)(table *t))
 static void add_metric_column(const table *t, const row *of, analysis_grid *grid)
 {
     const analysis_metric_row *m = analysis_metric_row_find(of->metric);
-    g_autofree const char **cells = g_new(const char *, t->n);
     bool is_shown = of->always && (m->scales || !t->is_sample);
     for (guint i = 0; i < t->n; i++) {
+        const analysis_sample values = analysis_metric(t->results, t->columns[i], m->name);
+        is_shown = is_shown || (values.n > 0 && values.mean != 0);
+    }
+    if (!is_shown)
+        return;
+    g_autofree const char **cells = g_new(const char *, t->n);
+    for (guint i = 0; i < t->n; i++) {
         const analysis_cell cell = analysis_cell_of(t->results, t->columns[i], m->name);
-        is_shown = is_shown || (cell.sample.n > 0 && cell.sample.mean != 0);
         cells[i] = summary_cell_text(t, &cell);
     }
-    if (is_shown)
-        analysis_grid_add(grid, row_label_of(t, m), cells);
+    analysis_grid_add(grid, row_label_of(t, m), cells);
 }
 
 static void add_load_column(const table *t, const analysis_table_row *line, analysis_grid *grid)
@@ -604,7 +609,8 @@ static bool fits_columns(const table *t)
         const analysis_metric_row *m = analysis_metric_row_find(brief_rows[k].metric);
         for (guint i = 0; i < t->n; i++) {
             const analysis_cell cell = analysis_cell_of(t->results, t->columns[i], m->name);
-            if (g_utf8_strlen(summary_cell_text(t, &cell), -1) >= summary_column_width(t->n))
+            const char *text = analysis_cell_text(&cell, ANALYSIS_CELL_SPREAD, t->style, NULL);
+            if (g_utf8_strlen(text, -1) >= summary_column_width(t->n))
                 return false;
         }
     }
@@ -649,13 +655,14 @@ static void summarise_text(analysis_results *r, const GPtrArray *all, const anal
     g_autofree char *ids = join_ids(columns, groups->len);
     put_summary_title(r, style, ids, columns[0]->scenario, out);
     put_deviation(groups, style, out);
+    analysis_legend legend = {0};
     table whole = {.results = r, .style = style, .columns = columns, .n = groups->len, .ids = ids,
-                   .is_sample = analysis_scale_of(r, ids) > 1, .out = out};
+                   .is_sample = analysis_scale_of(r, ids) > 1, .legend = &legend, .out = out};
     if (has_tables && style->brief)
         put_brief_tables(&whole);
     else if (has_tables)
         put_in_parts(&whole, put_summary_table);
-    analysis_marks_legend(out->str, out);
+    analysis_legend_print(&legend, out);
     analysis_summary_notes(r, all_ids, style, out);
 }
 

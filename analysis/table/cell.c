@@ -3,7 +3,6 @@
 #include "analysis/table/cell.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "analysis/table/rounding.h"
 
@@ -59,12 +58,15 @@ analysis_paired analysis_pair_runs(analysis_results *r, const analysis_runs *a,
 
 /* ---- text ----------------------------------------------------------------------------------- */
 
-/* These marks are indexed by analysis_style.unicode. */
-static const char *const BOUND_MARKS[] = {">= ", "≥ "};
-
-const char *analysis_bound_mark(const analysis_cell *cell, const analysis_style *style)
+const char *analysis_bound_mark(const analysis_cell *cell, const analysis_style *style,
+                                analysis_legend *legend)
 {
-    return cell->accuracy.lower_bound ? BOUND_MARKS[style->unicode] : "";
+    if (!cell->accuracy.lower_bound)
+        return "";
+    const char *mark = style->unicode ? "≥ " : ">= ";
+    if (legend)
+        legend->bound_mark = mark;
+    return mark;
 }
 
 static const char *abbreviated_mean(const analysis_cell *cell, const analysis_interval *interval,
@@ -102,22 +104,24 @@ static const char *unmarked_cell_text(const analysis_cell *cell, analysis_cell_f
 }
 
 const char *analysis_cell_text(const analysis_cell *cell, analysis_cell_form form,
-                               const analysis_style *style)
+                               const analysis_style *style, analysis_legend *legend)
 {
     const size_t n = cell->sample.n;
-    return analysis_print("%s%s%s", analysis_bound_mark(cell, style),
+    const bool has_gaps = n > 0 && n < cell->n_runs;
+    if (legend) {
+        legend->has_gaps |= has_gaps;
+        legend->has_empty_cells |= n == 0;
+    }
+    return analysis_print("%s%s%s", analysis_bound_mark(cell, style, legend),
                           unmarked_cell_text(cell, form, style),
-                          n > 0 && n < cell->n_runs ? analysis_print(" (n=%zu)", n) : "");
+                          has_gaps ? analysis_print(" (n=%zu)", n) : "");
 }
 
-void analysis_marks_legend(const char *table, GString *out)
+void analysis_legend_print(const analysis_legend *legend, GString *out)
 {
-    /* Appending to `out` may move `table`, so it is searched first. */
-    const char *bound = BOUND_MARKS[strstr(table, BOUND_MARKS[1]) != NULL];
-    const bool has_bound = strstr(table, bound), has_gaps = strstr(table, " (n=");
-    if (has_bound)
+    if (legend->bound_mark)
         g_string_append_printf(out, "%slower bound: packets still queued, or cases unfinished "
-                                    "(censored)\n", bound);
-    if (has_gaps)
+                                    "(censored)\n", legend->bound_mark);
+    if (legend->has_gaps)
         g_string_append(out, "n: runs that have a value\n");
 }

@@ -45,10 +45,19 @@ typedef enum analysis_cell_form {
     ANALYSIS_CELL_SPREAD        /* otherwise with the standard deviation: "57,712 (950)" */
 } analysis_cell_form;
 
-/* The value with its marks, as in "≥ 1.50 ±0.20 s (n=7)". Do not free the text. */
+/* The marks that the cells of a table have needed so far. */
+typedef struct analysis_legend {
+    const char *bound_mark;     /* as it was printed; NULL if no value is a lower bound */
+    bool has_gaps;              /* a mean covers only some of the runs */
+    bool has_empty_cells;
+} analysis_legend;
+
+/* The value with its marks, as in "≥ 1.50 ±0.20 s (n=7)". Do not free the text. The marks are
+ * added to `legend`, which is NULL for a text that is only measured. */
 const char *analysis_cell_text(const analysis_cell *cell, analysis_cell_form form,
-                               const analysis_style *style);
+                               const analysis_style *style, analysis_legend *legend);
 /* The mark that precedes a value: "≥ " for a lower bound (">= " without Unicode), or "". */
-const char *analysis_bound_mark(const analysis_cell *cell, const analysis_style *style);
-/* Appends a line for each of these marks that `table` has. `table` may point into `out`. */
-void analysis_marks_legend(const char *table, GString *out);
+const char *analysis_bound_mark(const analysis_cell *cell, const analysis_style *style,
+                                analysis_legend *legend);
+/* Appends a line on lower bounds and one on gaps, if the table has them. */
+void analysis_legend_print(const analysis_legend *legend, GString *out);

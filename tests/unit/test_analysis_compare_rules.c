@@ -217,6 +217,7 @@ Test(analysis_compare_rules, a_skewed_interval_shows_both_sides)
         values[i] = i == 0 ? 0.985 : 0.9995;
     const analysis_sample sample = analysis_sample_of(values, G_N_ELEMENTS(values));
     const analysis_cell cell = analysis_plain_cell(analysis_metric_row_find("jain_mn"), &sample);
-    const char *text = analysis_cell_text(&cell, ANALYSIS_CELL_INTERVAL, &(analysis_style){0});
+    const char *text = analysis_cell_text(&cell, ANALYSIS_CELL_INTERVAL, &(analysis_style){0},
+                                          NULL);
     has(text, "^0.999 \\+0.001/-0.00[3-9]$");
 }

@@ -37,8 +37,10 @@ Test(analysis_table, a_run_without_outages_enters_neither_the_mean_nor_a_pair)
     cr_assert_eq(cell.n_runs, 3);
     cr_assert_eq(cell.sample.n, 2);
     near(cell.sample.mean, 3, "mean");
-    cr_assert_str_eq(analysis_cell_text(&cell, ANALYSIS_CELL_FULL, &(analysis_style){0}),
+    analysis_legend legend = {0};
+    cr_assert_str_eq(analysis_cell_text(&cell, ANALYSIS_CELL_FULL, &(analysis_style){0}, &legend),
                      "3 s (n=2)");
+    cr_assert(legend.has_gaps && !legend.has_empty_cells && !legend.bound_mark);
     const analysis_paired d = analysis_pair_runs(r, &a, &b, "failure_outage_mean");
     cr_assert_eq(d.n, 2);
     near(d.difference.least, 3, "replication 1");
