@@ -20,6 +20,15 @@ static void put_plan_sentences(analysis_page *page, const char *parts)
                                                          : "<p>%s</p>\n", analysis_column(s, 1));
 }
 
+static bool has_doubtful_limit(analysis_results *results)
+{
+    g_autoptr(GArray) points = analysis_plan_points(results);
+    ANALYSIS_EACH_IN(const analysis_plan_point, p, points)
+        if (p->at_limit && !p->is_firm)
+            return true;
+    return false;
+}
+
 static void put_plan_answer(analysis_page *page, bool with_details)
 {
     g_autofree char *question = analysis_plan_text(page->results, "question");
@@ -30,7 +39,7 @@ static void put_plan_answer(analysis_page *page, bool with_details)
     put_plan_sentences(page, with_details ? "'answer', 'detail'" : "'answer'");
     put_plan_sentences(page, "'warning', 'headroom'");
     analysis_report_policy_note(page);
-    if (analysis_any(page->results, "SELECT 1 FROM plan_text WHERE text LIKE '%%probably%%'"))
+    if (has_doubtful_limit(page->results))
         analysis_page_put(page, "<p class=\"dim\"><q>Probably</q>: not significant at 95 %% "
                           "confidence; more replications could change this.</p>\n");
     analysis_page_put(page, "</div>\n");

@@ -42,11 +42,6 @@ static void add_distinct(GPtrArray *texts, const char *text)
         g_ptr_array_add(texts, (gpointer)text);
 }
 
-static bool is_satisfactory(const analysis_plan_point *point)
-{
-    return strcmp(point->satisfied, "yes") == 0 || strcmp(point->satisfied, "probably") == 0;
-}
-
 static bool is_charted(const plan_chart *c, const analysis_plan_point *point)
 {
     return point->year == c->year;
@@ -124,7 +119,7 @@ static void put_policy_block(analysis_plot *p, plan_chart *c, const char *policy
             continue;
         analysis_plot_numbers(p, (double[]){place, c->factor * y.mean, c->factor * k.low,
                                             c->factor * k.high,
-                                            decides && point->at_limit && is_satisfactory(point)},
+                                            decides && point->at_limit && point->holds},
                               5);
         c->most = fmax(c->most, c->factor * fmax(y.mean, k.high));
     }

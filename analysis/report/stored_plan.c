@@ -69,7 +69,8 @@ GArray *analysis_plan_points(analysis_results *results)
     GArray *points = g_array_new(FALSE, FALSE, sizeof(analysis_plan_point));
     g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
         "%s SELECT policy, value, down, satisfied, group_concat(run_id), count(*), year, at_limit,"
-        " agents, capacity_bps, nodes, offered_load, crash FROM p JOIN run USING (run_id)"
+        " agents, capacity_bps, nodes, offered_load, crash, satisfied IN ('yes', 'probably'),"
+        " satisfied IN ('yes', 'no') FROM p JOIN run USING (run_id)"
         " GROUP BY year, policy, crash, value"
         " ORDER BY year, (SELECT min(q.rowid) FROM plan_run q JOIN run r USING (run_id)"
         "  WHERE r.policy = run.policy), crash, min(place)", with_all_plan_runs(results));
@@ -81,7 +82,8 @@ GArray *analysis_plan_points(analysis_results *results)
             .year = sqlite3_column_int(s, 6), .at_limit = sqlite3_column_int(s, 7) != 0,
             .agents = real_or_nan(s, 8), .capacity_bps = real_or_nan(s, 9),
             .nodes = real_or_nan(s, 10), .load = real_or_nan(s, 11),
-            .is_crash = sqlite3_column_int(s, 12) != 0};
+            .is_crash = sqlite3_column_int(s, 12) != 0, .holds = sqlite3_column_int(s, 13) != 0,
+            .is_firm = sqlite3_column_int(s, 14) != 0};
         g_array_append_val(points, point);
     }
     return points;

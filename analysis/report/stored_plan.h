@@ -10,6 +10,7 @@ typedef struct analysis_plan_point {
     const char *policy, *value, *down, *satisfied;
     analysis_runs runs;         /* only `ids` is set */
     int n_runs, year;
+    bool holds, is_firm;        /* what `satisfied` says */
     bool at_limit, is_crash;
     double agents, capacity_bps, nodes, load;       /* NAN if unknown */
 } analysis_plan_point;

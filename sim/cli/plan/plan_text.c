@@ -2,7 +2,6 @@
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include <math.h>
-#include <string.h>
 
 #include "analysis/notes/print.h"
 #include "sim/capacity/answer.h"
@@ -33,6 +32,29 @@ static void put_answers(const GPtrArray *years, GString *out)
         sim_cli_add_words(out, 0, 0, summary);
         put_wrapped_lines(2, capacity_remarks(years, i), out);
     }
+}
+
+/* Is the answer of this search, or its verdict on some value, only probable? `p` may be NULL. */
+static bool is_doubtful_search(const capacity_policy *p)
+{
+    if (!p)
+        return false;
+    g_autoptr(GPtrArray) tried = capacity_tried(p);
+    ANALYSIS_EACH(const capacity_try, t, tried)
+        if (!capacity_is_firm(&t->stated, t))
+            return true;
+    return !capacity_is_firm_answer(p, &p->stated) ||
+           (p->relaxed.found && !capacity_is_firm_answer(p, &p->relaxed));
+}
+
+static bool has_doubtful_search(const GPtrArray *years)
+{
+    ANALYSIS_EACH(const capacity_answer, a, years)
+        for (guint i = 0; i < a->policies->len; i++)
+            if (is_doubtful_search(a->policies->pdata[i]) ||
+                is_doubtful_search(capacity_crash_search(a, i)))
+                return true;
+    return false;
 }
 
 /* ---- tables --------------------------------------------------------------------------------- */
@@ -230,7 +252,7 @@ void sim_planner_text(const capacity_study *s, analysis_results *results, bool d
 {
     put_answers(s->years, out);
     put_values_tried(s, results, out);
-    if (strstr(out->str, "probably"))
+    if (has_doubtful_search(s->years))
         g_string_append(out, "`probably`: more replications could change this.\n");
     g_autoptr(GPtrArray) notes = capacity_notes(s->years, results);
     g_autoptr(GString) messages = g_string_new(NULL);
