@@ -580,6 +580,19 @@ void analysis_choice_free(analysis_choice *choice)
     g_free(choice);
 }
 
+GArray *analysis_unpaired_runs(analysis_results *r, const char *ids)
+{
+    GArray *unpaired = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
+        "WITH done AS MATERIALIZED (SELECT run_id, policy, " ANALYSIS_REPLICATION " AS seeds"
+        "  FROM run WHERE run_id IN (%s))"
+        " SELECT run_id FROM done WHERE seeds IN (SELECT seeds FROM done GROUP BY seeds"
+        "  HAVING count(DISTINCT policy) < (SELECT count(DISTINCT policy) FROM done))", ids);
+    while (analysis_row(r, s))
+        g_array_append_val(unpaired, (int64_t){sqlite3_column_int64(s, 0)});
+    return unpaired;
+}
+
 /* ---- runs that the user names ---------------------------------------------------------------- */
 
 static bool read_run_number(const char **c, int64_t *value)

@@ -34,6 +34,10 @@ analysis_choice *analysis_choose(analysis_results *results, const analysis_choic
 void analysis_choice_free(analysis_choice *choice);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_choice, analysis_choice_free)
 
+/* Those runs (int64_t) of `ids` ("1, 2, 5") whose seeds and replication some policy of `ids` lacks.
+ * The others form paired replications. */
+GArray *analysis_unpaired_runs(analysis_results *results, const char *ids);
+
 /* Ids (int64_t) of the runs in a list such as "1,3-5". A range may have gaps. NULL with *error if
  * the text is no such list, or if a number or range in it has no run. */
 GArray *analysis_run_list(analysis_results *results, const char *list, GError **error);
