@@ -235,10 +235,10 @@ const analysis_runs *analysis_plot_group(const analysis_plot *p, guint g)
 double analysis_plot_bound_reach(const analysis_plot *p, const analysis_runs *runs,
                                  const char *metric)
 {
-    const double queued = strcmp(metric, "loss_ratio") == 0
+    const analysis_metric_row *row = analysis_metric_row_find(metric);
+    const double queued = analysis_is_loss_share(row) && !row->of_class
         ? analysis_queued_share(p->results, runs) : 0;
-    const bool is_bound = queued > 0 && analysis_runs_are_censored(
-                                            p->results, runs, analysis_metric_row_find(metric));
+    const bool is_bound = queued > 0 && analysis_runs_are_censored(p->results, runs, row);
     return is_bound ? analysis_metric(p->results, runs, metric).mean + queued : NAN;
 }
 

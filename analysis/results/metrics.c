@@ -144,6 +144,11 @@ bool analysis_is_run_maximum(const analysis_metric_row *row)
            (row->statistic == ANALYSIS_TAIL && analysis_is_outage_duration(row));
 }
 
+bool analysis_is_loss_share(const analysis_metric_row *row)
+{
+    return row->unserved && row->unit == ANALYSIS_SHARE;
+}
+
 bool analysis_is_queue_peak(const analysis_metric_row *row)
 {
     return (row->families & ANALYSIS_FAMILY_QUEUE) && (row->omits & ANALYSIS_OMITS_GROWTH);

@@ -83,6 +83,8 @@ bool analysis_metric_exists(const char *name);
 
 /* Is the metric a maximum within each run? Its mean over runs then hides the worst run. */
 bool analysis_is_run_maximum(const analysis_metric_row *row);
+/* Is the metric the share of packets that were lost, for all nodes or for a class? */
+bool analysis_is_loss_share(const analysis_metric_row *row);
 /* Is the metric the peak of the agents' queues, which a full buffer caps? */
 bool analysis_is_queue_peak(const analysis_metric_row *row);
 /* Is the metric a statistic of the durations of outages that failures have caused? */

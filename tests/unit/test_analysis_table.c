@@ -59,6 +59,15 @@ Test(analysis_table, a_class_has_the_properties_of_its_metric)
     cr_assert(row->of_all->primary && !row->primary);
 }
 
+Test(analysis_table, only_the_loss_ratio_is_a_share_of_lost_packets)
+{
+    const analysis_metric_row *row;
+    for (size_t i = 0; (row = analysis_metric_row_at(i)) != NULL; i++)
+        cr_assert_eq(analysis_is_loss_share(row), g_str_equal(row->name, "loss_ratio"), "%s",
+                     row->name);
+    cr_assert(analysis_is_loss_share(analysis_metric_row_find("loss_ratio@drivers")));
+}
+
 /* The words of a declaration are translated by their position in a list. */
 Test(analysis_table, the_words_of_declarations_name_their_flags)
 {
