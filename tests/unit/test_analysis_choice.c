@@ -268,3 +268,17 @@ Test(analysis_choice, a_week_of_trials)
         g_rand_free(g);
     }
 }
+
+Test(analysis_choice, a_run_is_unpaired_if_another_policy_lacks_its_replication)
+{
+    put_pair((made){0}, 2);
+    put((made){.policy = "a", .replication = 3});
+    g_autoptr(analysis_results) r = analysis_results_open("x.db", NULL);
+    static const char *const cases[][2] = {
+        {"1, 2, 3, 4", ""}, {"1, 2, 3, 4, 5", "5"}, {"1, 3, 5", ""}, {"1, 4", "1, 4"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        g_autoptr(GArray) unpaired = analysis_unpaired_runs(r, cases[i][0]);
+        g_autofree char *ids = analysis_ids(unpaired);
+        cr_assert_str_eq(ids, cases[i][1], "among %s", cases[i][0]);
+    }
+}
