@@ -26,7 +26,14 @@ IDLE_LOAD = 10
 IDLE_REASSIGNMENTS = 1      # per node-hour
 
 # Each exception has its policies, the numbers of agents for each load, and its reason.
-EXCEPTIONS = []
+EXCEPTIONS = [
+    (("forwarding-rate:safe",), {50: SIZES, 80: SIZES},
+     "its threshold of 60 % makes agents busy that have spare capacity, and they chase noise"),
+    (("threshold:tuned",), {80: (11, 32, 64, 200)},
+     "ten reassignments a second overshoot before the next load report"),
+    (("redirect:safe", "redirect:tuned"), {80: (10, 11, 32, 64, 200)},
+     "nodes that start together follow the same stale reports, and are never reassigned"),
+]
 
 
 def built_in_policies(program):
@@ -80,7 +87,7 @@ def judge(policy, agents, load, results):
     outcome = "excepted" if reason and not holds else "failed"
     print(f"{outcome:8} {policy}, {agents} agents, {load} % load: loss {100 * loss:.2f} % against "
           f"{100 * baseline_loss:.2f} %, {reassignments:.1f} reassignments per node-hour"
-          + ("; remove its exception" if holds else ""), flush=True)
+          + ("; remove its exception" if holds else f"; {reason}" if reason else ""), flush=True)
     return outcome
 
 
