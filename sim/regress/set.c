@@ -108,7 +108,8 @@ static GArray *item_overrides_of(const sim_regress *r, const sim_config *config,
 static char **repeating_options(const char *policy, const GArray *overrides)
 {
     g_autoptr(GStrvBuilder) words = g_strv_builder_new();
-    g_strv_builder_add_many(words, "--policy", policy, NULL);
+    if (policy)
+        g_strv_builder_add_many(words, "--policy", policy, NULL);
     ANALYSIS_EACH_IN(const sim_override, o, overrides) {
         g_autofree char *text = sim_override_text(o);
         if (strcmp(o->section, "record") != 0)
@@ -125,9 +126,10 @@ typedef struct set_reader {
     GPtrArray *errors;
     sim_regress_item *item;     /* the scenario that is being read */
     const GArray *overrides;    /* sim_override, for its runs */
+    bool uses_own_policy;       /* the scenario's own policy replaces usual_policies */
 } set_reader;
 
-/* Returns NULL with errors appended. */
+/* policy: NULL for the scenario's own. Returns NULL with errors appended. */
 static sim_plan *plan_under(const set_reader *s, const char *policy, GPtrArray *errors)
 {
     sim_inputs none = {0};
@@ -207,6 +209,10 @@ static void add_item_cases(const set_reader *s, const sim_regress *r)
             add_listed_policy(s, *policy);
         return;
     }
+    if (s->uses_own_policy) {
+        add_listed_policy(s, NULL);
+        return;
+    }
     g_autoptr(GPtrArray) listed = listed_policies(r, s->item->file);
     guint before = s->errors->len;
     ANALYSIS_EACH(const char, policy, listed)
@@ -218,20 +224,30 @@ static void add_item_cases(const set_reader *s, const sim_regress *r)
             add_users_policy(s, named[i], g_ptr_array_index(s->labels, i));
 }
 
-/* A scenario that is invalid when cut to a minute, for example because an agent fails later, runs
- * at its own length. */
-static void add_cases_of_valid_length(set_reader s, const sim_regress *r, const sim_config *config)
+/* Adds no case, and returns false, if the scenario is invalid in this form. */
+static bool try_item_cases(set_reader s, const sim_regress *r, const GArray *overrides)
 {
     g_autoptr(GPtrArray) conflicts = sim_errors_new();
+    s.errors = conflicts;
+    s.overrides = overrides;
+    add_item_cases(&s, r);
+    if (conflicts->len > 0)
+        g_ptr_array_set_size(s.item->cases, 0);
+    return conflicts->len == 0;
+}
+
+/* The defaults must not make a scenario invalid. If it is invalid when cut to a minute, for example
+ * because an agent fails later, it runs at its own length. If it rejects one of the usual policies,
+ * as a sample of sessions does, it runs under its own policy. */
+static void add_valid_cases(set_reader s, const sim_regress *r, const sim_config *config)
+{
     g_autoptr(GArray) shortened = item_overrides_of(r, config, s.choice->form, true);
-    set_reader trial = s;
-    trial.errors = conflicts;
-    trial.overrides = shortened;
-    add_item_cases(&trial, r);
-    if (conflicts->len == 0)
-        return;
-    g_ptr_array_set_size(s.item->cases, 0);
     g_autoptr(GArray) whole = item_overrides_of(r, config, s.choice->form, false);
+    if (try_item_cases(s, r, shortened) || try_item_cases(s, r, whole))
+        return;
+    s.uses_own_policy = !r->policies && s.choice->form != SIM_REGRESS_QUICK;
+    if (s.uses_own_policy && try_item_cases(s, r, shortened))
+        return;
     s.overrides = whole;
     add_item_cases(&s, r);
 }
@@ -299,7 +315,7 @@ static void add_regress_item(set_reader s, GPtrArray *items, const char *file)
         .replications = MIN(r->replications ? r->replications : REPLICATIONS, most),
         .calm = s.choice->form == SIM_REGRESS_QUICK && sim_suite_is_calm(file)};
     if (is_new_scenario_name(items, s.item, s.errors) && !missing)
-        add_cases_of_valid_length(s, r, config);
+        add_valid_cases(s, r, config);
     g_ptr_array_add(items, s.item);
 }
 
