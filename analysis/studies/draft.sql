@@ -27,13 +27,11 @@ CREATE VIEW result AS
                || CASE verdict WHEN 'better' THEN ' ✓' WHEN 'worse' THEN ' ✗' ELSE '' END AS text
     FROM trial JOIN cell USING (trial) JOIN variant USING (reading, policy) JOIN shown USING (metric);
 
-.print 'At 80 % load:'
-.print
-SELECT '| algorithm | ' || group_concat(heading, ' | ') || ' |' FROM shown;
-SELECT '|---|' || group_concat('---:|', '') FROM shown;
-SELECT '| ' || name || ' | ' || group_concat(text, ' | ') || ' |'
-FROM (SELECT * FROM result WHERE network = 'unchanged' AND load = 80 ORDER BY rank, place)
-GROUP BY rank ORDER BY rank;
+SELECT '| load | algorithm | ' || group_concat(heading, ' | ') || ' |' FROM shown;
+SELECT '|---:|---|' || group_concat('---:|', '') FROM shown;
+SELECT '| ' || load || ' % | ' || name || ' | ' || group_concat(text, ' | ') || ' |'
+FROM (SELECT * FROM result WHERE network = 'unchanged' AND load IN (80, 90, 100) ORDER BY load, rank, place)
+GROUP BY load, rank ORDER BY load, rank;
 
 CREATE VIEW curve AS SELECT * FROM result
     WHERE network = 'unchanged' AND metric = 'loss_ratio' AND rank NOT IN (2, 3) ORDER BY rank, load;
