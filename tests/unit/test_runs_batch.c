@@ -331,7 +331,7 @@ Test(runs_batch, who_reads_a_file_hears_of_runs_that_wait_beside_it)
     g_free(make_shard(1, "x.db.shards"));
     g_autoptr(analysis_results) results = sim_results_open("x.db", NULL);
     cr_assert_not_null(results);
-    says("note: x.db lacks 1 finished run: see x.db.shards");
+    says("[unmerged-runs]");
 }
 
 Test(runs_batch, long_names_have_results_files_of_their_own)
