@@ -150,7 +150,7 @@ output_is_shown() {
 }
 
 # The identifiers of the notes on weaknesses of approximations, as they are printed.
-WEAKNESS="\\[($(sed -n 's/^\[\(.*\)\]$/\1/p' "$top/analysis/notes/approximations.ini" | paste -sd '|'))]"
+WEAKNESS="\\[($(sed -n 's/^\[\(.*\)\]$/\1/p' "$tests/../analysis/notes/approximations.ini" | paste -sd '|'))]"
 
 # warns_as_marked COMMAND: its output has the warning about an approximation if, and only if, the command is marked.
 warns_as_marked() {

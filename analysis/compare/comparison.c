@@ -205,7 +205,7 @@ double analysis_compare_scale(const analysis_comparison *c, const analysis_compa
     for (guint p = 0; p < c->n_policies; p++)
         if (m->cells[p].sample.n > 0 && m->cells[p].sample.mean != 0)
             least = fmin(least, fabs(m->cells[p].sample.mean));
-    const analysis_scale s = analysis_scale_for(m->row->unit, isfinite(least) ? least : 0);
+    const analysis_rounding s = analysis_rounding_for(m->row->unit, isfinite(least) ? least : 0);
     *unit = s.unit + strspn(s.unit, " ");
     return s.by;
 }

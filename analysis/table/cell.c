@@ -74,10 +74,10 @@ static const char *abbreviated_mean(const analysis_cell *cell, const analysis_in
 {
     static const analysis_marks marks[] = {{" +-", " +", "/-", ""}, {" ±", " +", "/−", ""}};
     const double mean = cell->sample.mean;
-    analysis_scale s = analysis_scale_for(cell->row->unit, mean);
+    analysis_rounding s = analysis_rounding_for(cell->row->unit, mean);
     if (cell->row->unit == ANALYSIS_PLAIN && interval->known &&
         interval->high - interval->low < s.by / 100)
-        s = (analysis_scale){1, ""};        /* not "57.7k ±0.001k" */
+        s = (analysis_rounding){1, ""};        /* not "57.7k ±0.001k" */
     g_autofree char *number = analysis_rounded_like(mean / s.by, mean / s.by);
     g_autofree char *sides = analysis_interval_sides(interval, mean, s.by, &marks[style->unicode]);
     /* A letter belongs to both numbers: "100k ±1k", not "100 ±1k". */

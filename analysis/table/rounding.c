@@ -7,19 +7,19 @@
 
 #include "sim/units/unit.h"
 
-static analysis_scale rounded_scale_of(sim_dimension dimension, double size)
+static analysis_rounding rounded_scale_of(sim_dimension dimension, double size)
 {
     const sim_unit *shown = sim_unit_for_rounded(dimension, size, NULL);
-    return (analysis_scale){sim_unit_size(shown), analysis_print(" %s", shown->symbol)};
+    return (analysis_rounding){sim_unit_size(shown), analysis_print(" %s", shown->symbol)};
 }
 
-analysis_scale analysis_scale_for(analysis_unit unit, double largest)
+analysis_rounding analysis_rounding_for(analysis_unit unit, double largest)
 {
-    static const analysis_scale counts[] = {
+    static const analysis_rounding counts[] = {
         {1e9, " billion"}, {1e6, " million"}, {1e3, "k"}, {1, ""}};
     double size = fabs(largest);
     if (unit == ANALYSIS_SHARE)
-        return (analysis_scale){0.01, " %"};
+        return (analysis_rounding){0.01, " %"};
     if (unit == ANALYSIS_SECONDS)
         return rounded_scale_of(SIM_DIMENSION_TIME, size);
     if (unit == ANALYSIS_SUMMED_SECONDS)
@@ -61,7 +61,7 @@ static char *interval_side_text(double side, double longer, double mean)
 /* Format a value with this number of significant digits; a whole number has no decimals. */
 static char *value_text(analysis_unit unit, double value, int significant)
 {
-    analysis_scale s = analysis_scale_for(unit, value);
+    analysis_rounding s = analysis_rounding_for(unit, value);
     double shown = value / s.by;
     int before = shown == 0 ? 1 : (int)floor(log10(fabs(shown))) + 1;
     int decimals = shown == round(shown) ? 0 : CLAMP(significant - before, 0, 9);
@@ -114,7 +114,7 @@ char *analysis_difference_text(const analysis_metric_row *row, const analysis_pa
     if (d->n == 0)
         return g_strdup("-");
     double largest = MAX(fabs(mean), d->interval.known ? MAX(fabs(low), fabs(high)) : 0);
-    analysis_scale s = analysis_scale_for(row->unit, largest);
+    analysis_rounding s = analysis_rounding_for(row->unit, largest);
     const char *unit = row->unit == ANALYSIS_SHARE ? " pp" : s.unit;
     g_autofree char *middle = analysis_rounded_like(mean / s.by, largest / s.by);
     const char *plus = mean > 0 ? "+" : "";

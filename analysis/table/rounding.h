@@ -7,12 +7,12 @@
 #include "analysis/stats/stats.h"
 
 /* A divisor and a unit, for numbers of about the same size. */
-typedef struct analysis_scale {
+typedef struct analysis_rounding {
     double by;
     const char *unit;       /* " ms", " %", " million", "k" or ""; interned */
-} analysis_scale;
+} analysis_rounding;
 
-analysis_scale analysis_scale_for(analysis_unit unit, double largest);
+analysis_rounding analysis_rounding_for(analysis_unit unit, double largest);
 /* Formats `value` with as many decimals as `of` needs for about three digits. */
 char *analysis_rounded_like(double value, double of);
 
