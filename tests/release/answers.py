@@ -25,6 +25,9 @@ JSON: dict[str, list[str]] = {
     # Overload gives the comparison a note.
     "compare --set traffic.load=300%": ["./quickstart.ini", *SHORT, "-p", "static-dhaad,fair",
                                         "-r", "2", "-o", "overload.db"],
+    # A policy that strands nodes has a shorter delay, which is not counted.
+    "compare --set traffic.load=110%": ["./quickstart.ini", *SHORT, "-p",
+                                        "static-dhaad,hybrid:literal", "-r", "12", "-o", "lost.db"],
     "diff": ["x.db", "--run", "1,2"],
     "bench": ["hold", "--divide", "1000", "--repeats", "1"],
     "plan": ["./quickstart.ini", *SHORT, "--vary", "home-agents.count=2..3",
