@@ -3,18 +3,26 @@
 # learn from; or only some PAGES. A link to anything else becomes plain text, since that is only in the repository.
 # In code blocks, commands call the installed program, which finds the scenarios by name from any folder, and name the
 # installed files under PREFIX (default: /usr). Sentences stay as they are, since they may speak of a checkout.
-# Usage: manual.sh FOLDER [PAGE...]. SPDX-License-Identifier: GPL-3.0-or-later
+# Usage: manual.sh FOLDER [PAGE...], or manual.sh --list for the names of all files.
+# SPDX-License-Identifier: GPL-3.0-or-later
 set -euo pipefail
+top=$(realpath "$(dirname "$0")/..")
+
+all_files() (
+    cd "$top"
+    find docs -type f ! -name generate.py
+    printf '%s\n' README.md proto/PROTOCOL.md proto/CONFORMANCE.md proto/policy/*.[ch] sim/conda/g*.yml
+)
+[ "$1" != --list ] || { all_files; exit; }
+
 to=$(realpath -m "$1")
 shift
 files=("$@")
-cd "$(dirname "$0")/.."
+cd "$top"
 umask 022
-export PREFIX=${PREFIX:-/usr}
-[ $# -gt 0 ] || mapfile -t files < <({
-    find docs -type f ! -name generate.py
-    printf '%s\n' README.md proto/PROTOCOL.md proto/CONFORMANCE.md proto/policy/*.[ch] sim/conda/g*.yml
-} | sort)
+printf -v PREFIX %q "${PREFIX:-/usr}"
+export PREFIX
+[ $# -gt 0 ] || mapfile -t files < <(all_files)
 for file in "${files[@]}"; do
     install -D -m 644 "$file" "$to/$file"
 done
