@@ -196,10 +196,10 @@ determinism:
 determinism-quick:
 	$(Q)tests/determinism.sh quick
 
-# Every scenario against its baseline: what changed, and for better or worse. Two minutes.
+# Every scenario against its baseline: what changed, and for better or worse. Two minutes; QUICK=1 takes seconds.
 .PHONY: regress
 regress: $(BINARY)
-	$(Q)$(BINARY) regress
+	$(Q)$(BINARY) regress $(if $(QUICK),--quick)
 
 # How well does `regress --quick` notice faults in the balancing code? Neither target is a part of CI.
 # TRIES=30 gives a fault up after so many scenarios and policies, which makes the score a lower bound.
