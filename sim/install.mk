@@ -34,11 +34,16 @@ fill_in = PREFIX=$(call shell_path,$(PREFIX)) LIBDIR=$(call shell_path,$(LIBDIR)
 SHIPPED_DATA = { find scenarios ! -type d; $(if $(QUICK_BASELINES),printf '%s\n' $(QUICK_BASELINES);) }
 DISSECTOR   := mip6-load.lua
 
+# After `make demo`, or with other settings, `sudo make install` still has to compile. What root has then made in the
+# checkout goes to its owner, whose next build would otherwise fail.
+return_build = $(if $(filter /%,$(BUILD)),,[ $$EUID != 0 ] || [ -O . ] || chown -fhR --from=0 --reference=. $(BUILD) || true)
+
 .PHONY: install install-program install-library uninstall
 install: install-program install-library
 # Others may read what is installed, whatever umask its owner has.
 install-program install-library install-daemons: private Q := $(Q)umask 022; 
 install-program: $(BINARY) $(MANUAL)
+	$(Q)$(return_build)
 	$(Q)install -D -m 755 $(BINARY) $(call installed,$(PREFIX)/bin/mip6sim)
 	$(Q)install -D -m 644 $(MANUAL) $(call installed,$(DATADIR)/man/man1/mip6sim.1)
 	$(Q)install -D -m 644 sim/cli/mip6sim.bash $(call installed,$(COMPLETIONS)/mip6sim)
@@ -50,6 +55,7 @@ install-program: $(BINARY) $(MANUAL)
 	$(Q)$(if $(PYDIR),install -D -m 644 -t $(call installed,$(PYDIR)) $(PYTHON_MODULES:%=proto/policy/%))
 	$(Q)PREFIX=$(call shell_path,$(PREFIX)) sim/manual.sh $(call installed,$(DOCDIR))
 install-library: $(LIBMIP6)
+	$(Q)$(return_build)
 	$(Q)install -D -m 644 $(LIBMIP6) $(call installed,$(LIBDIR)/libmip6.a)
 	$(Q)install -D -m 644 -t $(call installed,$(INCDIR)) proto/*.h
 	$(Q)install -d $(call installed,$(LIBDIR)/pkgconfig)
@@ -71,6 +77,7 @@ uninstall:
 # The daemons, their manual pages and systemd units, which expect /etc/mip6/had.ini and mnd.ini.
 .PHONY: install-daemons uninstall-daemons
 install-daemons: $(DAEMONS)
+	$(Q)$(return_build)
 	$(Q)install -D -m 755 -t $(call installed,$(PREFIX)/sbin) $(DAEMONS)
 	$(Q)install -D -m 644 -t $(call installed,$(PREFIX)/share/man/man8) sim/live/mip6had.8 sim/live/mip6mnd.8
 	$(Q)install -D -m 644 -t $(call installed,$(PREFIX)/share/doc/mip6-daemons/examples) sim/live/examples/*.ini

@@ -18,8 +18,8 @@ count_unit_tests = awk '/^not ok/ {failed++} /^ok/ {if (/ \# SKIP/) skipped++; e
 unit: deps-check
 	$(Q)$(MAKE) --no-print-directory $(UNIT)
 	$(Q)rm -f $(BUILD)/tests/asan.* $(BUILD)/tests/unit.tap
-	$(Q)ASAN_OPTIONS=log_path=$(abspath $(BUILD))/tests/asan:detect_leaks=$(LEAKS) \
-	    UBSAN_OPTIONS=print_stacktrace=1 MIP6SIM=$(BINARY) MIP6_SHARED=$(SHARED) \
+	$(Q)ASAN_OPTIONS=log_path=$(call quoted,"$(abspath $(BUILD))/tests/asan"):detect_leaks=$(LEAKS) \
+	    UBSAN_OPTIONS=print_stacktrace=1 MIP6SIM=$(BINARY) MIP6_SHARED=$(call quoted,$(SHARED)) \
 	    $(UNIT) -j3 $(if $(T),--filter '$(T)') --tap=$(BUILD)/tests/unit.tap 2>&1 | tee $(BUILD)/tests/unit.log; \
 	    code=$${PIPESTATUS[0]}; $(if $(T),,$(count_unit_tests);) exit $$code
 	$(Q)if ls $(BUILD)/tests/asan.* >/dev/null 2>&1; then \
@@ -30,7 +30,7 @@ unit: deps-check
 	    all=$$($(UNIT) --list | sed -nE 's/^(\w+): [0-9]+ tests?$$/\1/p'); \
 	    echo "no test ran. T= takes SUITE/TEST, with * for any text. Suites:" \
 	        $$(grep -iF '$(firstword $(subst /, ,$(subst *,,$(T))))' <<<"$$all" || echo "$$all"); exit 1; fi
-	$(Q)[ -d $(SHARED)/captures ] || echo 'skipped: captures and real traces, there is no $(SHARED)'
+	$(Q)[ -d $(call quoted,$(SHARED)/captures) ] || echo 'skipped: captures and real traces, there is no' $(call quoted,$(SHARED))
 
 # Tests under the sanitizers. Their build is also that of the second compiler in `make determinism-quick`, and it has
 # the coverage counters that `make fuzz-seeded` needs.
@@ -66,7 +66,7 @@ $(BUILD)/wire/%: tests/wire/%.c $(SAMPLES) $(LIBSIM) $(LIBMIP6)
 wire:
 	@$(call install_packages,$(CHECK_PACKAGES) $(NETWORK_PACKAGES))
 	$(Q)$(MAKE) --no-print-directory $(BINARY) $(WIRE)
-	$(Q)MIP6_SHARED=$(SHARED) tests/wire/run.sh $(BINARY) $(BUILD)/wire $(T)
+	$(Q)MIP6_SHARED=$(call quoted,$(SHARED)) tests/wire/run.sh $(BINARY) $(BUILD)/wire $(T)
 
 # The longest step of a failure, counted in a build of its own: none may cost all nodes.
 STEPS_OBJ := $(patsubst %.c,$(BUILD)/steps/%.o,$(PROTO_C) $(MODELS_C))

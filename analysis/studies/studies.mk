@@ -3,14 +3,14 @@
 # The verdict on the draft's algorithm: results/draft/draft.md and draft.svg. QUICK=1 has fewer replications.
 .PHONY: draft-study
 draft-study: deps
-	$(Q)$(MAKE) --no-print-directory all
+	$(Q)$(MAKE) --no-print-directory program
 	$(Q)analysis/studies/draft.sh $(BINARY) results/draft $(if $(QUICK),quick,full)
 
 # The draft's claim, answered: results/paper/report.html. QUICK=1 runs a part of it, in minutes;
 # what is there of either is not run again.
 .PHONY: paper
 paper: deps
-	$(Q)$(MAKE) --no-print-directory all
+	$(Q)$(MAKE) --no-print-directory program
 	$(Q)scenarios/paper/run.sh $(BINARY) results/paper $(if $(QUICK),quick,full)
 	$(Q)analysis/studies/paper.sh $(BINARY) results/paper
 
@@ -19,7 +19,7 @@ paper: deps
 .PHONY: compare-policies field
 field: compare-policies
 compare-policies: deps
-	$(Q)$(MAKE) --no-print-directory all
+	$(Q)$(MAKE) --no-print-directory program
 	$(Q)analysis/studies/field.sh $(BINARY) results/field $(if $(QUICK),quick,full)
 
 # One policy through over thirty situations: results/course/course.md. POLICY= names it, a shared object by
@@ -27,17 +27,17 @@ compare-policies: deps
 .PHONY: benchmark-policy course
 course: benchmark-policy
 benchmark-policy: deps
-	$(Q)$(MAKE) --no-print-directory all
-	$(Q)MIP6_SHARED=$(SHARED) analysis/studies/course.sh $(BINARY) results/course $(if $(QUICK),quick,full) "$$POLICY"
+	$(Q)$(MAKE) --no-print-directory program
+	$(Q)MIP6_SHARED=$(call quoted,$(SHARED)) analysis/studies/course.sh $(BINARY) results/course $(if $(QUICK),quick,full) "$$POLICY"
 
 # What the draft says of other systems, sentence by sentence, with figures: results/claims/claims.md.
 .PHONY: claims
 claims: deps
-	$(Q)$(MAKE) --no-print-directory all
+	$(Q)$(MAKE) --no-print-directory program
 	$(Q)analysis/studies/claims.sh $(BINARY) results/claims $(if $(QUICK),quick,full)
 
 # Misbehaving nodes and defences, with figures: results/threats/threats.md.
 .PHONY: threats
 threats: deps
-	$(Q)$(MAKE) --no-print-directory all
+	$(Q)$(MAKE) --no-print-directory program
 	$(Q)analysis/studies/threats.sh $(BINARY) results/threats $(if $(QUICK),quick,full)
