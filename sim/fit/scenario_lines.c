@@ -15,10 +15,10 @@ void sim_put_key(GString *out, const char *key, const char *value, const char *r
 
 void sim_put_policy(GString *out, const char *policy)
 {
-    const char *colon = strrchr(policy, ':');
-    g_autofree char *name = g_strndup(policy, colon ? (size_t)(colon - policy) : strlen(policy));
+    /* A line `profile` would also apply to the policies that --policies names. */
+    const char *rule = g_str_has_prefix(policy, "assign:") ? strchr(policy, ':') + 1 : NULL;
     g_string_append(out, "\n[policy]\n");
-    sim_put_key(out, "name", name, "others: mip6sim list policies");
-    if (colon)
-        sim_put_key(out, strcmp(name, "assign") == 0 ? "rule" : "profile", colon + 1, NULL);
+    sim_put_key(out, "name", rule ? "assign" : policy, "others: mip6sim list policies");
+    if (rule)
+        sim_put_key(out, "rule", rule, NULL);
 }
