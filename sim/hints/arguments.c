@@ -120,12 +120,12 @@ static char *second_file_hint(const sim_syntax *command, const char *file, const
         return NULL;
     if (compares)
         return g_strdup("one scenario at a time. --policies A,B compares policies in it, and "
-                        "`mip6sim sweep FILE --set 'sweep.SECTION.KEY=A, B'` the values of a key");
+                        "`mip6sim sweep FILE --vary 'SECTION.KEY=A, B'` the values of a key");
     return g_strdup("one scenario at a time. Repeat the command for each, or combine them with "
                     "`include = FILE` at the top of one");
 }
 
-/* Returns the --set option for a sweep axis that was typed as an argument, as in
+/* Returns the --vary option for a sweep axis that was typed as an argument, as in
  * `sweep x.ini traffic.load=50%,60%`; or NULL. Blanks may also separate the key and values. */
 static char *axis_hint(char **words)
 {
@@ -134,8 +134,7 @@ static char *axis_hint(char **words)
     if (*end == '\0' || !text_matches("^[\\w -]+\\.[\\w-]+[=,].*,|=.*\\.\\.", all))
         return NULL;
     *end = '=';
-    g_autofree char *setting = g_strconcat("sweep.", all, NULL);
-    return g_strdup_printf("write --set %s", sim_cli_quote(setting));
+    return g_strdup_printf("write --vary %s", sim_cli_quote(all));
 }
 
 /* first: the first surplus word. file: the argument that is the command's file. */

@@ -168,16 +168,14 @@ static char *setting_in_value(const char *value)
 /* As in `sweep --load 50%,60%` or `plan --agents 2..8`; otherwise NULL. */
 static char *axis_for_option(const sim_syntax *command, const char *name, const char *value)
 {
-    const bool varies = sim_syntax_option(command, "vary") != NULL;
-    if ((!varies && strcmp(command->name, "sweep") != 0) ||
+    if (!sim_syntax_option(command, "vary") ||
         !g_regex_match_simple(",|\\.\\.", value, G_REGEX_RAW, 0))
         return NULL;
     g_autoptr(GPtrArray) keys = keys_near(name, SIM_NEAR_NAME);
     const bool is_axis = keys->len > 0 && strcmp(keys->pdata[0], "scenario.replications") != 0;
     g_autofree char *setting = !is_axis ? NULL
-        : g_strconcat(varies ? "" : "sweep.", (char *)keys->pdata[0], "=", value, NULL);
-    return setting ? g_strdup_printf("; write --%s %s", varies ? "vary" : "set",
-                                     sim_cli_quote(setting)) : NULL;
+        : g_strconcat((char *)keys->pdata[0], "=", value, NULL);
+    return setting ? g_strdup_printf("; write --vary %s", sim_cli_quote(setting)) : NULL;
 }
 
 /* For an option that has the name of a key, or a setting as its value. Only a key that takes the
@@ -206,10 +204,8 @@ static char *unknown_option_hint(const sim_command_line *line, const char *optio
     const bool is_axis = advice && strcmp(line->command->name, "sweep") == 0 &&
                          strstr(advice, "[sweep]") && value &&
                          g_regex_match_simple("^[\\w -]+\\.[\\w-]+=.", value, 0, 0);
-    if (is_axis) {
-        g_autofree char *axis = g_strconcat("sweep.", value, NULL);
-        return g_strconcat("; write --set ", sim_cli_quote(axis), NULL);
-    }
+    if (is_axis)
+        return g_strconcat("; write --vary ", sim_cli_quote(value), NULL);
     if (advice)
         return g_strconcat("; ", advice, NULL);
     if (*name == '\0')
