@@ -2,18 +2,13 @@
 
 #include "sim/scenario/lines.h"
 
-#include <errno.h>
 #include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/engine/config.h"
 #include "sim/engine/file.h"
-#include "sim/scenario/shipped.h"
-
-enum { MAX_BYTES = 16 << 20 };
+#include "sim/scenario/bytes.h"
 
 typedef struct line_reader {
     sim_lines *out;
@@ -46,38 +41,6 @@ bool sim_lines_error(GPtrArray *errors, int code, const char *file, int line,
     sim_lines_error((r)->errors, SIM_ERROR_BAD, (r)->out->file, (r)->line, __VA_ARGS__)
 
 /* ---- the file's bytes ---------------------------------------------------------------- */
-
-/* Stop after MAX_BYTES, in case somebody names /dev/zero or a trace by mistake. */
-static GString *slurp(const char *file, GPtrArray *errors)
-{
-    FILE *in = fopen(file, "rb");
-    struct stat st;
-    if (!in || fstat(fileno(in), &st) != 0 || S_ISDIR(st.st_mode)) {
-        int e = in ? EISDIR : errno;
-        int code = e == EACCES || e == EPERM || e == EIO ? SIM_ERROR_CANNOT : SIM_ERROR_BAD;
-        sim_lines_error(errors, code, file, 0, "cannot be read: %s%s", g_strerror(e),
-                        e == ENOENT ? sim_scenario_hint(file, file, "scenarios") : "");
-        if (in)
-            fclose(in);
-        return NULL;
-    }
-    g_autoptr(GString) text = g_string_new(NULL);
-    char chunk[4096];
-    size_t n;
-    while (text->len <= MAX_BYTES && (n = fread(chunk, 1, sizeof chunk, in)) > 0)
-        g_string_append_len(text, chunk, (gssize)n);
-    int failed = ferror(in);
-    fclose(in);
-    if (failed) {
-        sim_lines_error(errors, SIM_ERROR_CANNOT, file, 0, "cannot be read: %s", g_strerror(EIO));
-        return NULL;
-    }
-    if (text->len > MAX_BYTES) {
-        sim_lines_error(errors, SIM_ERROR_BAD, file, 0, "is larger than 16 MiB: not a scenario");
-        return NULL;
-    }
-    return g_steal_pointer(&text);
-}
 
 /* In place. Some editors and shells write UTF-16. */
 static bool to_utf8(GString *text, const char *file, GPtrArray *errors)
@@ -303,7 +266,7 @@ static void read_text(line_reader *r, GString *text)
 
 static sim_lines *read_file_lines(const char *file, GPtrArray *errors)
 {
-    g_autoptr(GString) text = slurp(file, errors);
+    g_autoptr(GString) text = sim_scenario_bytes(file, errors);
     if (!text || !to_utf8(text, file, errors) || !check_utf8(text, file, errors))
         return NULL;
     sim_lines *out = g_new0(sim_lines, 1);
