@@ -87,7 +87,7 @@ static void put_difference_rows(analysis_text_page *p, guint policy, bool judged
             !analysis_has_shown_values(p, m, policy, policy + 1))
             continue;
         if (!any)
-            g_string_append(p->out, "Exploratory, not tested\n");
+            g_string_append(p->out, "Exploratory\n");
         any = true;
         put_difference_row(p, m, policy);
     }
@@ -156,8 +156,8 @@ static void put_comparison_legend(analysis_text_page *p)
     if (p->c->tests == 0)
         return;
     g_string_append(p->out, "\npp: percentage points; g: Hedges' g; t: paired t-test; f: sign-flip "
-                    "test;\n?: not tested. A verdict needs a small p and an interval that excludes "
-                    "0.\n");
+                    "test;\n?: exploratory. A verdict needs a small p; a shown interval must "
+                    "exclude 0.\n");
     put_biases(p);
 }
 

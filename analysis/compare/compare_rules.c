@@ -8,6 +8,14 @@
 
 /* ---- unserved demand ------------------------------------------------------------------------ */
 
+/* Where no confidence interval is shown, the test alone can call a loss worse. */
+static bool test_alone_finds_excess(const analysis_comparison *c, const double *excess)
+{
+    g_autofree double *zeros = g_new0(double, c->pairs->len);
+    const analysis_paired d = analysis_pair_known(zeros, excess, c->pairs->len, 0, c->level);
+    return !d.interval.known && d.p < 1 - c->level;
+}
+
 bool analysis_mean_exceeds(const analysis_comparison *c, const double *excess, double least)
 {
     const analysis_sample s = analysis_sample_of_known(excess, c->pairs->len);
@@ -16,7 +24,7 @@ bool analysis_mean_exceeds(const analysis_comparison *c, const double *excess, d
      * every pair is far from it, so Student's interval suffices too. */
     const double low = fmax(interval.low, s.mean - analysis_t_half(&s, c->level));
     const bool is_significant = c->pairs->len == 1 || (interval.known && low > 0);
-    return s.n > 0 && is_significant && s.mean > least;
+    return s.n > 0 && s.mean > least && (is_significant || test_alone_finds_excess(c, excess));
 }
 
 double analysis_backlog_share(const analysis_compare_side *side, guint pair)

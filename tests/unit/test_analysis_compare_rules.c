@@ -79,6 +79,33 @@ Test(analysis_compare_rules, skewed_differences_do_not_hide_more_loss)
     expect_rule(c, "delay_p99", ANALYSIS_RULE_SERVICE, 0);
 }
 
+/* All eight pairs agree, but two small gains stretch the confidence interval across zero. */
+Test(analysis_compare_rules, the_test_decides_where_no_interval_is_shown)
+{
+    for (int i = 0; i < PAIRS; i++) {
+        put(wobbled_run((made){.delay = i < 2 ? 0.2 : 3, .p50 = i < 2 ? 0.2 : 3}, "a", i, 0));
+        put(wobbled_run((made){.delay = 0.1, .p50 = 0.1}, "b", i, 3));
+    }
+    g_autoptr(analysis_comparison) c = compare();
+    const analysis_paired *d = analysis_tested(metric(c, "delay_p99"), 1);
+    cr_assert(!d->interval.known && d->guess.low < 0 && d->guess.high > 0);
+    cr_assert_lt(d->p, 0.01);
+    expect_rule(c, "delay_p99", ANALYSIS_NO_RULE, 1);
+    cr_expect_eq(analysis_hint_of(c, metric(c, "delay_p50"), 1), ANALYSIS_BETTER);
+}
+
+Test(analysis_compare_rules, a_loss_that_the_test_calls_worse_wins_nothing)
+{
+    static const double loss[PAIRS] = {0.011, 0.012, 0.013, 0.014, 0.015, 0.016, 0.017, 0.9};
+    for (int i = 0; i < PAIRS; i++) {
+        put(wobbled_run((made){.loss = 0.01, .delay = 0.4}, "a", i, 0));
+        put(wobbled_run((made){.loss = loss[i], .delay = 0.1}, "b", i, 3));
+    }
+    g_autoptr(analysis_comparison) c = compare();
+    expect_rule(c, "loss_ratio", ANALYSIS_NO_RULE, -1);
+    expect_rule(c, "delay_p99", ANALYSIS_RULE_SERVICE, 0);
+}
+
 Test(analysis_compare_rules, a_baseline_with_more_loss_wins_only_costs)
 {
     g_autoptr(analysis_comparison) c = compare_sides(
