@@ -3,13 +3,13 @@
  * node-history.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include "models/config/config_record.h"
 #include "models/hosts/flows.h"
 #include "models/hosts/ha_host.h"
 #include "models/hosts/mn_host.h"
 #include "models/measure/recorders.h"
 #include "models/measure/serving.h"
 
-enum { LOAD_INTERVAL_S = 10 };
 /* The router and the switch learn within this time that an agent has claimed an address. */
 #define ANNOUNCEMENT_NS (SIM_SECOND_NS / 2)
 
@@ -348,7 +348,7 @@ static void history_second(void *self, int64_t second)
     review_services(h);
     write_node_losses(h, second);
     write_busy(h, second);
-    if ((second + 1) % LOAD_INTERVAL_S != 0)
+    if ((second + 1) % MODEL_NODE_LOAD_INTERVAL_S != 0)
         return;
     write_loads(h);
     begin_interval(h, (second + 1) * SIM_SECOND_NS);
