@@ -9,6 +9,7 @@
 
 #include "analysis/base/files.h"
 #include "analysis/base/format.h"
+#include "analysis/base/nohup.h"
 #include "analysis/base/output.h"
 #include "analysis/plot/picture_note.h"
 #include "analysis/plot/plot_draw.h"
@@ -310,6 +311,7 @@ static bool run_gnuplot(const char *folder, const char *script, GError **error)
     }
     g_autoptr(GSubprocessLauncher) launcher = g_subprocess_launcher_new(
         G_SUBPROCESS_FLAGS_STDERR_PIPE | G_SUBPROCESS_FLAGS_STDOUT_SILENCE);
+    g_subprocess_launcher_set_child_setup(launcher, analysis_nohup_setup(), NULL, NULL);
     g_subprocess_launcher_set_cwd(launcher, folder);
     g_subprocess_launcher_setenv(launcher, "LC_ALL", "C.UTF-8", TRUE);
     g_autofree char *file = g_strdup_printf("./%s", script);

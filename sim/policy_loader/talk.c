@@ -86,12 +86,14 @@ static sim_talk *talk_new(int to, int from)
     return t;
 }
 
-/* Runs in the new process before the program. Ctrl-C is left to mip6sim, which ends the program. */
+/* Runs in the new process before the program. Ctrl-C and a logout are left to mip6sim, which ends
+ * the program when it stops. */
 static void become_program(gpointer unused)
 {
     (void)unused;
     signal(SIGPIPE, SIG_DFL);
     signal(SIGINT, SIG_IGN);
+    signal(SIGHUP, SIG_IGN);
     prctl(PR_SET_PDEATHSIG, SIGKILL);
 }
 
