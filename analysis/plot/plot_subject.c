@@ -242,9 +242,10 @@ const char *analysis_plot_download_words(const analysis_subject *t, const analys
 
 const char *analysis_plot_percent(double share)
 {
-    if (share > 0 && share < 0.0005)
-        return "<0.1 %";
-    const int decimals = share < 0.0995 ? 1 : 0;
+    if (share > 0 && share < 1e-6)
+        return "<0.0001 %";
+    /* The division counts 0.996 as 1.0, to which it is rounded. */
+    const int decimals = share > 0 ? (int)fmax(0, 1 - floor(log10(100 * share / 0.995))) : 0;
     return analysis_print("%.*f %%", decimals, 100 * share);
 }
 
