@@ -9,9 +9,11 @@
 
 /* SQL: failure `f` met an idle agent. nodes_bound counts only nodes with traffic, so the samples
  * must also show that the agent had no bindings. Interruptions of unknown cause may be due to the
- * failure, so a run that has some has no idle failure. An idle agent can still cause outages, as a
- * hung standby does when it claims a group, but these are not a failover. */
-#define IDLE "(nodes_bound = 0 AND coalesce(" BINDINGS ", 0) = 0" \
+ * failure, so a run that has some has no idle failure. Nor is a failure idle if it interrupts the
+ * nodes of other agents, as a hung standby can. */
+#define IDLE "(nodes_bound = 0 AND nodes_hit = 0 AND coalesce(" BINDINGS ", 0) = 0" \
+             " AND NOT EXISTS (SELECT 1 FROM outage o WHERE o.run_id = f.run_id" \
+             "  AND o.failure = f.failure)" \
              " AND NOT EXISTS (SELECT 1 FROM metric m WHERE m.run_id = f.run_id" \
              "  AND m.name = 'failure_nodes_unattributed' AND m.value > 0))"
 
