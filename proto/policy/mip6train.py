@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
-"""Trains the three parameters of a load-balancing rule, and writes the rule as a policy.
+"""An example of mip6gym: trains three parameters of a rule, and writes the rule as a policy.
 
     python3 mip6train.py learned.py 'quickstart; traffic.load=90 %' 'quickstart; traffic.rates=zipf'
     mip6sim compare quickstart --policies fair,./learned.py --replications 20
 
 Each argument after the first is a training case: a scenario, with settings after semicolons. The
 rule is `decide`. Its parameters are trained by the cross-entropy method: each generation evaluates
-ten random parameter sets, and the next generation is sampled around the best three.
+ten random parameter sets, and the next generation is sampled around the best three. The search is
+small and noisy, so the result may be no better than the starting point.
 
 To use another reward function, call the steps directly:
 
@@ -31,7 +32,7 @@ NUMBERS = (("margin", "%", "load above its fair share that an agent tolerates"),
            ("wait", "s", "how long an excess as large as the usual load fluctuation must last"),
            ("part", "%", "fraction of the imbalance of two agents to remove per reassignment"))
 FIRST = np.array([0.0, 0.0, 1.0])       # move at once whatever is too much
-SPREAD = np.array([0.2, 20.0, 0.4])
+SPREAD = np.array([0.05, 2.0, 0.2])     # narrow, because rules far from FIRST do much worse
 OFTEN = "0.25 s"                        # between two questions to an agent
 GENERATIONS, RULES, BEST, JUDGED = 10, 10, 3, 10
 
@@ -121,7 +122,8 @@ def write(path: str, rule: np.ndarray) -> None:
                               "import json, random, sys", "", inspect.getsource(decide), "",
                               "memory = {}", "for line in sys.stdin:", "    q = json.loads(line)",
                               '    print(decide(q, q["settings"], memory))', ""]))
-    os.chmod(path, 0o755)
+    mode = os.stat(path).st_mode
+    os.chmod(path, mode | (mode & 0o444) >> 2)      # executable for those who may read it
     print(f"{path}:", *comments, sep="\n")
 
 
