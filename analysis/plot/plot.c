@@ -2,16 +2,10 @@
 
 #include "analysis/plot/plot.h"
 
-#include <errno.h>
-#include <gio/gio.h>
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/files.h"
 #include "analysis/base/format.h"
-#include "analysis/base/nohup.h"
-#include "analysis/base/output.h"
-#include "analysis/plot/picture_note.h"
 #include "analysis/plot/plot_draw.h"
 #include "analysis/results/fluid_label.h"
 #include "analysis/results/scale_label.h"
@@ -106,7 +100,7 @@ static void put_empty(analysis_plot *p)
         .x = p->width / 2, .y = TOP, .length = p->width - 2 * ANALYSIS_MARGIN, .align = "center",
         .font = ANALYSIS_LARGE_FONT});
     analysis_plot_panel(p, ANALYSIS_MARGIN, p->width - ANALYSIS_MARGIN, TOP, depth + BELOW);
-    analysis_plot_add(p, "plot [0:1] [0:1] 2 notitle");
+    analysis_plot_add(p, ANALYSIS_PLOT_NOTHING);
 }
 
 static const char *approximations_of(const analysis_plot *p)
@@ -281,81 +275,4 @@ void analysis_drawing_free(analysis_drawing *d)
     g_free(d->caption);
     g_free(d->notes);
     g_free(d);
-}
-
-/* ---- writing ------------------------------------------------------------------------------ */
-
-/* gnuplot may not report write errors, so check the picture. */
-static bool is_whole_picture(const char *path, analysis_format format, GError **error)
-{
-    static const char *const ends[] = {"</svg>", "IEND", "%%EOF"};
-    g_autofree char *picture = NULL;
-    gsize length = 0;
-    bool good = g_file_get_contents(path, &picture, &length, NULL) && length > 0;
-    const char *end = ends[format];
-    gsize n = strlen(end), tail = MIN(length, 64);
-    bool found = false;
-    for (gsize i = length - tail; good && i + n <= length; i++)
-        found = found || memcmp(picture + i, end, n) == 0;
-    return found ? true : analysis_cannot(error, path, "gnuplot could not write the whole figure");
-}
-
-/* Run gnuplot in the folder, without the user's .gnuplot file. */
-static bool run_gnuplot(const char *folder, const char *script, GError **error)
-{
-    g_autofree char *program = g_find_program_in_path("gnuplot");
-    if (!program) {
-        g_set_error(error, ANALYSIS_ERROR, ANALYSIS_ERROR_CANNOT,
-                    "gnuplot is not installed (Debian: gnuplot-nox; conda-forge: gnuplot)");
-        return false;
-    }
-    g_autoptr(GSubprocessLauncher) launcher = g_subprocess_launcher_new(
-        G_SUBPROCESS_FLAGS_STDERR_PIPE | G_SUBPROCESS_FLAGS_STDOUT_SILENCE);
-    g_subprocess_launcher_set_child_setup(launcher, analysis_nohup_setup(), NULL, NULL);
-    g_subprocess_launcher_set_cwd(launcher, folder);
-    g_subprocess_launcher_setenv(launcher, "LC_ALL", "C.UTF-8", TRUE);
-    g_autofree char *file = g_strdup_printf("./%s", script);
-    g_autoptr(GSubprocess) child = g_subprocess_launcher_spawn(launcher, error, program, "-d",
-                                                               file, NULL);
-    g_autofree char *told = NULL;
-    if (!child || !g_subprocess_communicate_utf8(child, NULL, NULL, NULL, &told, error))
-        return false;
-    if (g_subprocess_get_successful(child))
-        return true;
-    g_autofree char *text = g_strdup_printf("gnuplot failed: %s", g_strstrip(told ? told : ""));
-    return analysis_cannot(error, script, text);
-}
-
-/* names: of data, script, picture and caption. */
-static bool draw_in(const analysis_drawing *d, const char *part, const char *const *names,
-                    analysis_format format, GError **error)
-{
-    g_autofree char *data = g_build_filename(part, names[0], NULL);
-    g_autofree char *script = g_build_filename(part, names[1], NULL);
-    g_autofree char *picture = g_build_filename(part, names[2], NULL);
-    g_autofree char *caption = g_build_filename(part, names[3], NULL);
-    return analysis_write_whole(data, d->data, error) &&
-           analysis_write_whole(caption, d->caption, error) &&
-           analysis_write_whole(script, d->script, error) && run_gnuplot(part, names[1], error) &&
-           is_whole_picture(picture, format, error) &&
-           analysis_picture_describe(picture, format, d->caption, error);
-}
-
-bool analysis_drawing_write(const analysis_drawing *d, const char *folder, const char *stem,
-                            analysis_format format, GError **error)
-{
-    g_autofree char *data = g_strdup_printf("%s.dat", stem);
-    g_autofree char *script = g_strdup_printf("%s.gp", stem);
-    g_autofree char *picture = g_strdup_printf("%s.%s", stem, analysis_format_name(format));
-    g_autofree char *own = g_strdup_printf("%s" ANALYSIS_PART, stem);
-    g_autofree char *part = g_build_filename(folder, own, NULL);
-    g_autofree char *caption = g_strdup_printf("%s.caption.txt", stem);
-    const char *const names[] = {data, script, picture, caption, NULL};
-    analysis_remove_folder(part);       /* of a command that was killed */
-    if (g_mkdir_with_parents(part, 0777) != 0)
-        return analysis_cannot(error, folder, g_strerror(errno));
-    bool good = draw_in(d, part, names, format, error) &&
-                analysis_output_move(part, folder, names, error);
-    analysis_remove_folder(part);
-    return good;
 }

@@ -80,7 +80,7 @@ void analysis_subject_rename(analysis_subject *subject, const char *policy, cons
 /* The name that figures show for a policy. */
 const char *analysis_subject_name(const analysis_subject *subject, const char *policy);
 
-/* A share as "3.4 %" or "21 %". Do not free it. */
+/* A share with two significant digits: "0.16 %", "3.4 %", "21 %". Do not free it. */
 const char *analysis_plot_percent(double share);
 /* `before` and the mean download time of the runs, for a label that gives their loss; or "" unless
  * `loss_misranks`. Do not free it. */
@@ -111,6 +111,7 @@ void analysis_drawing_free(analysis_drawing *drawing);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_drawing, analysis_drawing_free)
 
 /* Write folder/STEM.gp, .dat and .caption.txt, and run gnuplot to draw the picture. False with
- * *error if a file cannot be written or replaced, or if gnuplot is missing or fails. */
+ * *error if a file cannot be written or replaced, if gnuplot is missing or fails, or if an empty
+ * drawing would replace a figure that has data. */
 bool analysis_drawing_write(const analysis_drawing *drawing, const char *folder,
                             const char *stem, analysis_format format, GError **error);

@@ -206,6 +206,9 @@ void analysis_plot_time_labels(analysis_plot *plot, double from_s, double to_s, 
 
 /* Shade the warm-up of a run in the following panels. The label of the time axis explains it. */
 void analysis_plot_warm_up(analysis_plot *plot, int64_t run_id, double from_s);
+/* A figure whose data cover most of the shade needs a darker colour for it. */
+void analysis_plot_warm_up_in(analysis_plot *plot, int64_t run_id, double from_s,
+                              const char *colour);
 
 /* Is the metric a cost, and are all runs those of the oracle? The text then says why the figure is
  * empty. */
@@ -227,6 +230,13 @@ double analysis_plot_bound_reach(const analysis_plot *plot, const analysis_runs 
 const char *analysis_plot_colour(int i);
 int analysis_plot_point(int i);
 int analysis_plot_dash(int i);
+/* The colours of agents omit black, which marks events such as a change of agent. */
+enum { ANALYSIS_AGENT_COLOURS = ANALYSIS_COLOURS - 1 };
+const char *analysis_plot_agent_colour(int i);
+
+/* The command that draws a figure without data. It identifies the scripts of such figures, also
+ * those of earlier releases. */
+#define ANALYSIS_PLOT_NOTHING "plot [0:1] [0:1] 2 notitle"
 
 #define ANALYSIS_PLOT_TICS \
     "set xtics nomirror out scale 0.5; set ytics nomirror out scale 0.5 offset 0.5,0"

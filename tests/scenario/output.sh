@@ -100,7 +100,7 @@ on_terminal() {
 # ---- figures and pages
 
 # draw FIGURE [OPTION...]: writes f.svg, with f.dat, f.gp and f.caption.txt.
-draw() { exits 0 "$MIP6SIM" plot out.db -o f.svg -f "$@"; }
+draw() { rm -f f.svg f.dat f.gp; exits 0 "$MIP6SIM" plot out.db -o f.svg -f "$@"; }
 
 # block NAME: the rows of the blocks of f.dat that have this name.
 block() {
