@@ -15,8 +15,7 @@ enum { LEAST_BAR = 5 };
 
 /* The marks of a panel, in the order of drawing. */
 typedef enum load_mark {
-    OVERLOAD_BAR, LOAD_BAR, OVERLOAD_WHISKER, LOAD_WHISKER, ABSENT_CROSS, IDLE_RING, CAPACITY_LINE,
-    LOAD_MARKS
+    OVERLOAD_BAR, LOAD_BAR, LOAD_WHISKER, ABSENT_CROSS, IDLE_RING, CAPACITY_LINE, LOAD_MARKS
 } load_mark;
 
 static void add_load_mark(GString *rows, double x, double from, double to)
@@ -44,12 +43,8 @@ static void add_rank_marks(const load_figure *f, const analysis_pool *pool, cons
     if (mean > capacity)
         add_load_mark(rows[OVERLOAD_BAR], x, 0, mean);
     add_load_mark(rows[mean > 0 ? LOAD_BAR : IDLE_RING], x, 0, fmin(mean, capacity));
-    if (!isfinite(r->low) || !isfinite(r->high))
-        return;
-    /* A mean below the capacity can hide an overload in half of the time. */
-    if (high > capacity)
-        add_load_mark(rows[OVERLOAD_WHISKER], x, capacity, high);
-    add_load_mark(rows[LOAD_WHISKER], x, factor * r->low, high);
+    if (isfinite(r->low) && isfinite(r->high))
+        add_load_mark(rows[LOAD_WHISKER], x, factor * r->low, high);
 }
 
 /* gnuplot's clauses `using` and `with` for a kind of mark. bar: the pixels that each rank has. */
@@ -61,9 +56,6 @@ static const char *load_mark_style(load_mark mark, double bar)
     case LOAD_BAR:
         return analysis_print("1:3:(%g) with boxes lc rgb %s", filled,
                               mark == LOAD_BAR ? WITHIN : ABOVE);
-    case OVERLOAD_WHISKER:
-        return analysis_print("1:2:(0):($3 - $2) with vectors nohead lw %.2g lc rgb " ABOVE,
-                              CLAMP(bar / 4.5, fmin(1.5, bar / 1.5), 4));
     case LOAD_WHISKER:
         return analysis_print("1:2:(0):($3 - $2) with vectors nohead lw %.2g lc rgb '#222222'",
                               fmin(1, bar / 8));
@@ -81,7 +73,7 @@ void analysis_load_put_bars(analysis_plot *p, const load_figure *f, const load_c
                             int period)
 {
     static const char *const names[LOAD_MARKS] = {
-        "overload", "load", "peak", "whisker", "absent", "idle", "capacity"};
+        "overload", "load", "whisker", "absent", "idle", "capacity"};
     const GPtrArray *pools = c->periods[period] ? c->periods[period]->pools : NULL;
     GString *rows[LOAD_MARKS];
     for (int mark = 0; mark < LOAD_MARKS; mark++)

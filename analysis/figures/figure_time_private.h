@@ -21,6 +21,7 @@ typedef struct time_panel {
     GPtrArray *sampled;         /* analysis_agent_samples */
     GHashTable *by_name;        /* the elements of `sampled`, by the agent's name */
     GArray *unserved;           /* analysis_unserved; NULL for queues */
+    bool has_abandoned;         /* its node counts include abandoned bindings */
 } time_panel;
 
 typedef struct agents {

@@ -19,6 +19,12 @@ const char *analysis_plot_colour(int i)
     return colours[(size_t)i % G_N_ELEMENTS(colours)];
 }
 
+const char *analysis_plot_agent_colour(int i)
+{
+    enum { BLACK = 4 };
+    return analysis_plot_colour(i < BLACK ? i : i + 1);
+}
+
 int analysis_plot_point(int i)
 {
     return points[(size_t)i % G_N_ELEMENTS(points)];

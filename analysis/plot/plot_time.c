@@ -116,8 +116,8 @@ void analysis_plot_time_axis(analysis_plot *p, double from_s, double to_s, bool 
         analysis_plot_x_label(p, time_axis_words(p));
 }
 
-/* The shade is in front, because a heat map would cover it. */
-void analysis_plot_warm_up(analysis_plot *p, int64_t run_id, double from_s)
+/* The shade lies behind the data, whose colours must match the legend. */
+void analysis_plot_warm_up_in(analysis_plot *p, int64_t run_id, double from_s, const char *colour)
 {
     double end_s = analysis_warm_up_s(p->results, run_id);
     char end[G_ASCII_DTOSTR_BUF_SIZE];
@@ -126,9 +126,14 @@ void analysis_plot_warm_up(analysis_plot *p, int64_t run_id, double from_s)
         return;
     }
     p->shaded = true;
-    analysis_plot_add(p, "set object 1 rectangle from graph 0, graph 0 to first %s, graph 1 front "
-                      "clip fc rgb '#808080' fs transparent solid 0.18 noborder",
-                      g_ascii_formatd(end, sizeof end, "%.10g", end_s));
+    analysis_plot_add(p, "set object 1 rectangle from graph 0, graph 0 to first %s, graph 1 behind "
+                      "clip fc rgb '%s' fs solid noborder",
+                      g_ascii_formatd(end, sizeof end, "%.10g", end_s), colour);
+}
+
+void analysis_plot_warm_up(analysis_plot *p, int64_t run_id, double from_s)
+{
+    analysis_plot_warm_up_in(p, run_id, from_s, "#e8e8e8");
 }
 
 void analysis_plot_tell_standby(analysis_plot *p)
