@@ -38,7 +38,8 @@ GArray *analysis_all_plan_runs(analysis_results *results)
 GArray *analysis_plan_runs(analysis_results *results)
 {
     if (!analysis_has_table(results, "plan_text") || !analysis_any(results,
-            "SELECT 1 FROM plan_text WHERE run_id = (SELECT max(run_id) FROM run)"))
+            "SELECT 1 FROM plan_text WHERE run_id = (SELECT max(run_id) FROM run) AND"
+            " ifnull((SELECT command FROM request ORDER BY request_id DESC), 'plan') = 'plan'"))
         return NULL;
     /* If a policy was tried with a crash, its answer rests on those runs. */
     g_autoptr(GArray) ids = planned_runs(results,

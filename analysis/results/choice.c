@@ -4,45 +4,10 @@
 
 #include <string.h>
 
+#include "analysis/results/choice_private.h"
 #include "analysis/results/programs.h"
+#include "analysis/results/recency.h"
 #include "analysis/results/versions.h"
-
-/* How a setup differs from a chosen one. All texts are interned. */
-typedef struct difference {
-    const char *subject;        /* a key, or the header of a section that only one setup has */
-    const char *value, *chosen; /* of the key; NULL if a setup lacks it, "" for a section */
-    const char *id;             /* equal for differences that are alike except for `value` */
-} difference;
-
-/* What runs of one configuration, policy and code version share. */
-typedef struct setup {
-    const char *scenario, *policy, *code;
-    /* Keys of the scenario, sorted, and their values, without those of ANALYSIS_OF_ONE_RUN;
-     * borrowed. */
-    GPtrArray *keys, *values;
-    GPtrArray *swept;           /* keys that may differ within a set of runs that belong together */
-    const char *hash;           /* of `keys` and `values` */
-    const char *why;            /* why all its runs are left out, as in `candidate`; or NULL */
-    GArray *differences;        /* difference; empty unless differences are the reason in `why` */
-    bool whole;                 /* has a complete run */
-    bool seen, fits;            /* seen: in a set that was tried; fits: in the chosen set */
-} setup;
-
-typedef struct candidate {
-    int64_t id;
-    setup *of;
-    const char *status, *fingerprint;
-    const char *replication;    /* ANALYSIS_REPLICATION */
-    /* Why the run is left out; "": users are not told; NULL: it is kept. If its setup has
-     * differences, this is the id of one of them. */
-    const char *why;
-} candidate;
-
-typedef struct chooser {
-    analysis_results *r;
-    const analysis_choice_options *o;
-    GPtrArray *setups, *runs;   /* elements: setup; candidate, in order of run id */
-} chooser;
 
 /* ---- reading -------------------------------------------------------------------------------- */
 
@@ -59,15 +24,19 @@ static void setup_free(gpointer p)
 static void setup_read_keys(setup *s, analysis_results *r, int64_t run_id)
 {
     g_autoptr(GChecksum) hash = g_checksum_new(G_CHECKSUM_MD5);
+    g_autoptr(GChecksum) network = g_checksum_new(G_CHECKSUM_MD5);
     const GArray *keys = analysis_recorded_keys(r, run_id);
     ANALYSIS_EACH_IN(const analysis_recorded_key, k, keys) {
         if (k->of_one_run)
             continue;
         g_ptr_array_add(s->keys, (gpointer)k->key);
         g_ptr_array_add(s->values, (gpointer)k->value);
-        g_checksum_update(hash, (const guchar *)k->key, (gssize)strlen(k->key) + 1);
-        g_checksum_update(hash, (const guchar *)k->value, (gssize)strlen(k->value) + 1);
+        GChecksum *sum = analysis_is_policy_key(k->key) ? hash : network;
+        g_checksum_update(sum, (const guchar *)k->key, (gssize)strlen(k->key) + 1);
+        g_checksum_update(sum, (const guchar *)k->value, (gssize)strlen(k->value) + 1);
     }
+    s->network = g_intern_string(g_checksum_get_string(network));
+    g_checksum_update(hash, (const guchar *)s->network, -1);
     s->hash = g_intern_string(g_checksum_get_string(hash));
 }
 
@@ -115,8 +84,8 @@ static void chooser_read(chooser *c)
     g_autofree char *among = c->o->among ? analysis_ids(c->o->among) : g_strdup(ANALYSIS_ALL_RUNS);
     g_autoptr(sqlite3_stmt) s = analysis_query(c->r, 0,
         "SELECT run_id, scenario, policy, code_version, config_sha256, status,"
-        " coalesce(fingerprint, ''), " ANALYSIS_REPLICATION " FROM run WHERE run_id IN (%s)"
-        " ORDER BY run_id", among);
+        " coalesce(fingerprint, ''), " ANALYSIS_REPLICATION ", " ANALYSIS_LAST_REQUEST ", "
+        ANALYSIS_SERIES " <> '' FROM run WHERE run_id IN (%s) ORDER BY " ANALYSIS_RECENCY, among);
     while (analysis_row(c->r, s)) {
         int64_t id = sqlite3_column_int64(s, 0);
         char *config = g_strdup_printf("%s\n%s\n%s\n%s", sqlite3_column_text(s, 1),
@@ -125,12 +94,20 @@ static void chooser_read(chooser *c)
         setup *of = g_hash_table_lookup(known, config);
         of = of ? of : setup_new(c, s);
         g_hash_table_replace(known, config, of);
-        setup_read_swept(of, c->r, id);
         candidate *x = g_new0(candidate, 1);
         *x = (candidate){.id = id, .of = of, .status = analysis_column(s, 5),
                          .fingerprint = analysis_column(s, 6),
-                         .replication = analysis_column(s, 7)};
-        of->whole = of->whole || is_whole(x);
+                         .replication = analysis_column(s, 7),
+                         .request = sqlite3_column_int64(s, 8),
+                         .is_program = sqlite3_column_int(s, 9),
+                         .standing = c->keeps_superseded ? ANALYSIS_CURRENT
+                                                         : analysis_run_standing_of(c->r, id)};
+        if (x->standing == ANALYSIS_CURRENT)
+            setup_read_swept(of, c->r, id);
+        if (x->standing == ANALYSIS_SUPERSEDED)
+            x->why = "the scenario was edited";
+        of->is_candidate = of->is_candidate || !x->why;
+        of->whole = of->whole || (!x->why && is_whole(x));
         g_ptr_array_add(c->runs, x);
     }
 }
@@ -204,7 +181,7 @@ static GPtrArray *setups_around(const chooser *c, setup *first)
     for (guint i = c->setups->len; i-- > 0;) {
         setup *s = c->setups->pdata[i];
         const setup *last = set->pdata[set->len - 1];
-        if (s == first || !setups_alike(first, s) || !setups_alike(last, s))
+        if (s == first || !s->is_candidate || !setups_alike(first, s) || !setups_alike(last, s))
             continue;
         s->seen = true;
         g_ptr_array_add(set, s);
@@ -237,17 +214,37 @@ static bool has_policies(const GPtrArray *set, const char *const *policies)
 
 /* ---- choosing ------------------------------------------------------------------------------- */
 
+/* A run of unknown source may join a set that has its values, but no set is formed around it. */
+static bool may_lead(const candidate *x)
+{
+    return is_whole(x) && x->standing >= ANALYSIS_CURRENT_UNSWEPT;
+}
+
 static candidate *last_whole(const chooser *c)
 {
     for (guint i = c->runs->len; i-- > 0;)
-        if (is_whole(c->runs->pdata[i]))
+        if (may_lead(c->runs->pdata[i]))
             return c->runs->pdata[i];
     return NULL;
 }
 
-/* Mark the setups of the best set by `fits`. Returns one of them. *compares: see
- * analysis_choice. */
-static const setup *choose_set(const chooser *c, bool *compares)
+/* The setup around which the set of run i is formed. A comparison may reuse a point of a sweep for
+ * one policy only, and the rest of that sweep does not belong to it then. */
+static setup *leading_setup(const chooser *c, guint i)
+{
+    const candidate *x = c->runs->pdata[i];
+    while (x->request != 0 && x->of->swept->len > 0 && i-- > 0) {
+        const candidate *other = c->runs->pdata[i];
+        if (other->request != x->request || other->of->network != x->of->network)
+            break;
+        if (may_lead(other) && other->of->swept->len == 0)
+            return other->of;
+    }
+    return x->of;
+}
+
+/* Mark the setups of the best set by `fits`. Returns one of them. */
+static const setup *choose_set(chooser *c)
 {
     enum { OLDER = 1, ALONE, COMPARES };
     const candidate *last = last_whole(c);
@@ -256,21 +253,22 @@ static const setup *choose_set(const chooser *c, bool *compares)
     guint most = 0;
     for (guint i = c->runs->len; i-- > 0 && most < COMPARES;) {
         const candidate *x = c->runs->pdata[i];
-        if (x->of->seen || !is_whole(x))
+        if (x->of->seen || !may_lead(x))
             continue;
-        g_autoptr(GPtrArray) set = setups_around(c, x->of);
+        g_autoptr(GPtrArray) set = setups_around(c, leading_setup(c, i));
         bool has = has_policies(set, c->o->policies), now = x->of->code == last->of->code;
         guint rank = !has ? 0 : !now ? OLDER : count_policies(set) < 2 ? ALONE : COMPARES;
         if (chosen && rank <= most)
             continue;
         most = rank;
-        best = x->of;
+        best = set->pdata[0];
         g_clear_pointer(&chosen, g_ptr_array_unref);
         chosen = g_steal_pointer(&set);
     }
     ANALYSIS_EACH(setup, s, chosen)
         s->fits = true;
-    *compares = most == COMPARES;
+    c->has_policies = most > 0;
+    c->compares = most == COMPARES;
     return best;
 }
 
@@ -295,15 +293,6 @@ static difference difference_in(const char *subject, const char *value, const ch
 {
     g_autofree char *id = g_strjoin("\n", value ? "set" : "unset", subject, chosen, NULL);
     return (difference){g_intern_string(subject), value, chosen, g_intern_string(id)};
-}
-
-/* The setup's difference with the id of `like`, or NULL. */
-static const difference *find_difference(const setup *s, const difference *like)
-{
-    ANALYSIS_EACH_IN(const difference, d, s->differences)
-        if (d->id == like->id)
-            return d;
-    return NULL;
 }
 
 /* The keys of a section that only one setup has are one difference. Their values would mislead,
@@ -406,17 +395,7 @@ static char *remaining_ids(const chooser *c)
     return analysis_ids(ids);
 }
 
-/* Of a policy program, only the newest series counts: its inputs may have changed in between. */
-static void leave_out_series(const chooser *c)
-{
-    g_autofree char *list = remaining_ids(c);
-    g_autoptr(GHashTable) superseded = analysis_superseded_runs(c->r, list);
-    ANALYSIS_EACH(candidate, x, c->runs)
-        if (g_hash_table_contains(superseded, &x->id))
-            x->why = "an earlier invocation of the policy program";
-}
-
-/* Leave out runs that used an older version of a file, such as the policy's. */
+/* Leave out runs that used another version of a file, or another series of a policy program. */
 static void leave_out_files(const chooser *c)
 {
     g_autofree char *list = remaining_ids(c);
@@ -424,127 +403,106 @@ static void leave_out_files(const chooser *c)
     ANALYSIS_EACH(candidate, x, c->runs) {
         const analysis_version *v = x->why ? NULL : analysis_version_of(versions, x->id);
         if (v && !v->newest_build)
-            x->why = "a file that it names has changed since";
+            x->why = x->is_program ? "another invocation of the policy program"
+                                   : "another version of the policy or of an input file";
     }
 }
 
-static bool leave_out_others(const chooser *c)
+static bool is_named_policy(const chooser *c, const char *label)
 {
-    bool compares;
-    const setup *chosen = choose_set(c, &compares);
+    for (const char *const *name = c->o->policies; name && *name; name++)
+        if (analysis_is_policy(label, *name))
+            return true;
+    return false;
+}
+
+static const char *replication_at_point(const candidate *x)
+{
+    g_autofree char *text = g_strconcat(x->of->network, x->replication, NULL);
+    return g_intern_string(text);
+}
+
+/* Does the policy have all `needed` replications, or was it requested in or after `request`? */
+static bool joins_request(const chooser *c, const char *policy, int64_t request,
+                          GHashTable *needed)
+{
+    g_autoptr(GHashTable) own = g_hash_table_new(NULL, NULL);
+    bool is_reached = false;
+    ANALYSIS_EACH(const candidate, x, c->runs) {
+        is_reached = is_reached || x->request >= request;
+        if (x->why || x->of->policy != policy)
+            continue;
+        if (is_reached)
+            return true;
+        if (g_hash_table_contains(needed, replication_at_point(x)))
+            g_hash_table_add(own, (gpointer)replication_at_point(x));
+    }
+    return g_hash_table_size(own) == g_hash_table_size(needed);
+}
+
+/* Only paired replications are shown, so an older policy that lacks some would remove them from
+ * the comparison that was requested. */
+static void leave_out_lacking(const chooser *c)
+{
+    g_autoptr(GArray) ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    ANALYSIS_EACH(const candidate, x, c->runs)
+        if (x->of->fits && may_lead(x))
+            g_array_append_val(ids, x->id);
+    g_autofree char *list = analysis_ids(ids);
+    const int64_t request = analysis_last_comparison(c->r, list);
+    if (request == 0)
+        return;
+    g_autoptr(GHashTable) needed = g_hash_table_new(NULL, NULL);
+    ANALYSIS_EACH(const candidate, x, c->runs)
+        if (x->of->fits && may_lead(x) && analysis_is_requested(c->r, request, x->id))
+            g_hash_table_add(needed, (gpointer)replication_at_point(x));
+    g_autoptr(GHashTable) joins = g_hash_table_new(NULL, NULL);
+    ANALYSIS_EACH(candidate, x, c->runs) {
+        const char *policy = x->of->policy;
+        if (x->why || is_named_policy(c, policy))
+            continue;
+        if (!g_hash_table_contains(joins, policy))
+            g_hash_table_insert(joins, (gpointer)policy,
+                                GINT_TO_POINTER(joins_request(c, policy, request, needed)));
+        if (!g_hash_table_lookup(joins, policy))
+            x->why = "the policy lacks replications of the last comparison";
+    }
+}
+
+static void leave_out_others(chooser *c)
+{
+    const setup *chosen = choose_set(c);
     g_autoptr(GHashTable) newest = g_hash_table_new(NULL, NULL);
     ANALYSIS_EACH(const candidate, x, c->runs)
-        if (x->of->fits && is_whole(x))
+        if (x->of->fits && !x->why && is_whole(x))
             g_hash_table_insert(newest, (gpointer)x->of->policy, (gpointer)x->of);
     ANALYSIS_EACH(setup, s, c->setups)
-        s->why = why_left_out(c, s, chosen, newest);
+        s->why = s->is_candidate ? why_left_out(c, s, chosen, newest) : NULL;
     leave_out_different(c);
     ANALYSIS_EACH(candidate, x, c->runs)
-        x->why = x->of->why;
-    leave_out_series(c);
+        x->why = x->why ? x->why : x->of->why;
     leave_out_files(c);
     leave_out_repeated(c);
-    return compares;
+    if (!c->o->among || c->o->is_search)
+        leave_out_lacking(c);
 }
 
 /* ---- the answer ----------------------------------------------------------------------------- */
 
-/* "runs 1-4, 7": the runs left out for this reason. *n: their number. */
-static char *runs_of_reason(const chooser *c, const char *why, guint *n)
+static gint by_candidate_id(gconstpointer a, gconstpointer b)
 {
-    g_autoptr(GString) list = g_string_new(NULL);
-    *n = 0;
-    for (guint i = 0; i < c->runs->len; i++) {
-        guint first = i;
-        while (i < c->runs->len && ((candidate *)c->runs->pdata[i])->why == why)
-            i++;
-        if (i == first)
-            continue;
-        const candidate *from = c->runs->pdata[first], *to = c->runs->pdata[i - 1];
-        g_string_append_printf(list, "%s%" G_GINT64_FORMAT, list->len ? ", " : "", from->id);
-        if (i - first > 1)
-            g_string_append_printf(list, "-%" G_GINT64_FORMAT, to->id);
-        *n += i - first;
-    }
-    return g_strdup_printf("run%s %s", *n == 1 ? "" : "s", list->str);
+    const candidate *x = *(const candidate *const *)a, *y = *(const candidate *const *)b;
+    return (x->id > y->id) - (x->id < y->id);
 }
 
-/* Returns the values that the key of `like` has in the setups that are left out for the reason
- * `why`, or NULL if one of these setups does not have that difference. */
-static GPtrArray *values_of_difference(const chooser *c, const char *why, const difference *like)
+static void judge_candidates(chooser *c, bool keeps_superseded)
 {
-    g_autoptr(GPtrArray) values = g_ptr_array_new();
-    ANALYSIS_EACH(const setup, s, c->setups) {
-        const difference *d = s->why == why ? find_difference(s, like) : NULL;
-        if (s->why == why && !d)
-            return NULL;
-        if (d && d->value && !g_ptr_array_find(values, d->value, NULL))
-            g_ptr_array_add(values, (gpointer)d->value);
-    }
-    return g_steal_pointer(&values);
-}
-
-/* "scenario.duration is `30 s` or `1 min`, not `1 h`", or "without [failure f]". */
-static void put_key_difference(const difference *d, const GPtrArray *values, GString *out)
-{
-    enum { MOST = 3 };
-    if (*d->subject == '[') {
-        g_string_append_printf(out, "%s %s", d->value ? "with" : "without", d->subject);
-        return;
-    }
-    g_string_append(out, d->subject);
-    for (guint i = 0; i < MIN(values->len, MOST); i++)
-        g_string_append_printf(out, "%s`%s`", i > 0 ? " or " : " is ", (char *)values->pdata[i]);
-    g_string_append(out, values->len > MOST ? " or others" : "");
-    if (!d->value)
-        g_string_append(out, " is not set");
-    else if (d->chosen)
-        g_string_append_printf(out, ", not `%s`", d->chosen);
-    else
-        g_string_append(out, ", which the other runs do not set");
-}
-
-/* Name the first differences that all runs with this reason have, and say if there are more. */
-static void put_reason(const chooser *c, const candidate *last, GString *out)
-{
-    enum { MOST = 3 };
-    guint named = 0;
-    ANALYSIS_EACH_IN(const difference, d, last->of->differences) {
-        g_autoptr(GPtrArray) values = named < MOST ? values_of_difference(c, last->why, d) : NULL;
-        if (!values)
-            continue;
-        g_string_append(out, named++ > 0 ? "; " : "");
-        put_key_difference(d, values, out);
-    }
-    bool has_more = false;
-    ANALYSIS_EACH(const setup, s, c->setups)
-        has_more = has_more || (s->why == last->why && s->differences->len > named);
-    g_string_append(out, named == 0 ? last->why : has_more ? "; among other differences" : "");
-}
-
-static char *left_out_text(const chooser *c)
-{
-    enum { MOST = 4 };
-    g_autoptr(GPtrArray) reasons = g_ptr_array_new();
-    GString *out = g_string_new(NULL);
-    guint rest = 0, n;
-    for (guint i = c->runs->len; i-- > 0;) {        /* newest first */
-        const candidate *x = c->runs->pdata[i];
-        if (!x->why || !*x->why || g_ptr_array_find(reasons, x->why, NULL))
-            continue;
-        g_ptr_array_add(reasons, (gpointer)x->why);
-        g_autofree char *runs = runs_of_reason(c, x->why, &n);
-        if (reasons->len > MOST) {
-            rest += n;
-            continue;
-        }
-        g_string_append_printf(out, "%s%s (", out->len ? "; " : "", runs);
-        put_reason(c, x, out);
-        g_string_append_c(out, ')');
-    }
-    if (rest > 0)
-        g_string_append_printf(out, "; and %u more", rest);
-    return g_string_free(out, out->len == 0);
+    g_ptr_array_set_size(c->runs, 0);
+    g_ptr_array_set_size(c->setups, 0);
+    c->keeps_superseded = keeps_superseded;
+    chooser_read(c);
+    if (last_whole(c))
+        leave_out_others(c);
 }
 
 analysis_choice *analysis_choose(analysis_results *r, const analysis_choice_options *o,
@@ -552,8 +510,10 @@ analysis_choice *analysis_choose(analysis_results *r, const analysis_choice_opti
 {
     g_autoptr(GPtrArray) setups = g_ptr_array_new_with_free_func(setup_free);
     g_autoptr(GPtrArray) runs = g_ptr_array_new_with_free_func(g_free);
-    chooser c = {r, o, setups, runs};
-    chooser_read(&c);
+    chooser c = {.r = r, .o = o, .setups = setups, .runs = runs};
+    judge_candidates(&c, o->among || o->varied);
+    if (!c.has_policies && !c.keeps_superseded)
+        judge_candidates(&c, true);
     if (!analysis_queries_succeeded(error))
         return NULL;
     if (!last_whole(&c)) {
@@ -562,12 +522,15 @@ analysis_choice *analysis_choose(analysis_results *r, const analysis_choice_opti
         return NULL;
     }
     analysis_choice *choice = g_new0(analysis_choice, 1);
-    choice->compares = leave_out_others(&c);
+    choice->compares = c.compares;
     choice->run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
-    ANALYSIS_EACH(const candidate, x, runs)
+    g_ptr_array_sort(runs, by_candidate_id);
+    ANALYSIS_EACH(const candidate, x, runs) {
+        choice->is_edited = choice->is_edited || x->standing == ANALYSIS_SUPERSEDED;
         if (!x->why)
             g_array_append_val(choice->run_ids, x->id);
-    choice->left_out = left_out_text(&c);
+    }
+    choice->left_out = analysis_left_out_text(&c);
     return choice;
 }
 

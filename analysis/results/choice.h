@@ -2,7 +2,8 @@
  *
  * Runs belong together if the same program made them from the same scenario, apart from the policy
  * and from keys that a sweep varies. Among runs of the newest program a comparison of policies is
- * preferred to a later trial of one.
+ * preferred to a later trial of one. "Newest" means last requested (recency.h), and an edit of the
+ * scenario supersedes its older runs unless the options ask for them.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
@@ -11,6 +12,9 @@
 
 typedef struct analysis_choice_options {
     const GArray *among;                /* ids (int64_t) to choose from; NULL: all runs */
+    /* `among` is the result of a search, not a list of wanted runs. A policy that lacks
+     * replications is then left out, as it is without `among`. */
+    bool is_search;
     /* Policies, by label or name. Runs that have all of them are preferred. May be NULL. */
     const char *const *policies;
     const char *varied;                 /* scenario key in which runs may differ; or NULL */
@@ -23,6 +27,7 @@ typedef struct analysis_choice {
     /* The newest program has complete runs of several policies that belong together, among them all
      * of options->policies. */
     bool compares;
+    bool is_edited;             /* an edit of the scenario has superseded some runs */
     /* Which runs were not chosen, and why, such as "runs 1-4 (scenario.duration is `30 s`, not
      * `1 h`); run 9 (interrupted)"; or NULL. */
     char *left_out;

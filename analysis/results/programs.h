@@ -12,7 +12,3 @@
 char *analysis_invocation_time(const char *name);
 
 #define ANALYSIS_ALL_RUNS "SELECT run_id FROM run"
-
-/* The ids (int64_t) of those runs among `ids` that are of another series than the latest run of
- * their policy among `ids`. Free with g_hash_table_unref. */
-GHashTable *analysis_superseded_runs(analysis_results *results, const char *ids);

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/results/programs.h"
+#include "analysis/results/recency.h"
 
 /* Find the number that `table` has for a text; a new entry is 0. Takes ownership of the text. */
 static int64_t *entry(GHashTable *table, char *text)
@@ -96,60 +96,121 @@ static settings *hash_settings(analysis_results *r, int64_t run_id, const GPtrAr
     return g_memdup2(&both, sizeof both);
 }
 
-GArray *analysis_versions(analysis_results *r, const char *ids)
+/* All texts are interned. */
+typedef struct versioned_run {
+    analysis_version v;
+    const char *subject;        /* the scenario and the policy */
+    const char *maker;          /* the subject, the code version, the policy's file and series */
+    const char *config;         /* the maker and config_sha256 */
+    settings settings;
+    int64_t seed, request;
+    bool is_complete;
+} versioned_run;
+
+static const char *joined_lines(const char *a, const char *b)
 {
-    GArray *versions = g_array_new(FALSE, FALSE, sizeof(analysis_version));
-    /* For each run, a pointer to 1 + the index of the last complete run of its scenario and policy,
-     * or to 0. */
-    g_autoptr(GPtrArray) last = g_ptr_array_new();
-    g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    g_autoptr(GPtrArray) keys = analysis_texts(r, "SELECT DISTINCT key FROM sweep_point");
-    g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    bool recorded = analysis_has_table(r, "sweep_point");
+    g_autofree char *text = g_strconcat(a, "\n", b, NULL);
+    return g_intern_string(text);
+}
+
+/* Returns a versioned_run for each run, by subject, and the newest last. */
+static GArray *read_versioned_runs(analysis_results *r, const char *ids)
+{
+    GArray *runs = g_array_new(FALSE, FALSE, sizeof(versioned_run));
+    g_autoptr(GPtrArray) swept = analysis_has_table(r, "sweep_point")
+        ? analysis_texts(r, "SELECT DISTINCT key FROM sweep_point") : NULL;
+    g_autoptr(GHashTable) known = g_hash_table_new_full(NULL, NULL, NULL, g_free);
     g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
-        "SELECT run_id, scenario || char(10) || policy, code_version, config_sha256, seed,"
-        " status = 'complete', " ANALYSIS_SERIES " FROM run WHERE run_id IN (%s) ORDER BY run_id",
-        ids);
+        "SELECT run_id, printf('%%s\n%%s', scenario, policy), code_version, config_sha256, seed,"
+        " status = 'complete', code_version || ifnull(policy_sha256, '') || " ANALYSIS_SERIES ", "
+        ANALYSIS_LAST_REQUEST " FROM run LEFT JOIN run_policy USING (run_id)"
+        " WHERE run_id IN (%s) ORDER BY 2, " ANALYSIS_RECENCY, ids);
     while (analysis_row(r, s)) {
-        analysis_version v = {.run_id = sqlite3_column_int64(s, 0),
-                              .code = analysis_column(s, 2)};
-        const char *of = (const char *)sqlite3_column_text(s, 1);
-        g_autofree char *code = g_strdup_printf("%s\n%s %s", of, v.code, sqlite3_column_text(s, 6));
+        versioned_run x = {
+            .v = {.run_id = sqlite3_column_int64(s, 0), .code = analysis_column(s, 2)},
+            .subject = analysis_column(s, 1), .seed = sqlite3_column_int64(s, 4),
+            .is_complete = sqlite3_column_int(s, 5), .request = sqlite3_column_int64(s, 7)};
+        x.maker = joined_lines(x.subject, analysis_column(s, 6));
+        x.config = joined_lines(x.maker, analysis_column(s, 3));
         /* Reading settings is slow, so do it once for each configuration. */
-        char *config = g_strdup_printf("%s\n%s", code, sqlite3_column_text(s, 3));
-        const settings *set = g_hash_table_lookup(known, config);
-        if (!set)
-            g_hash_table_insert(known, g_strdup(config), (gpointer)(
-                set = hash_settings(r, v.run_id, recorded ? keys : NULL)));
-        /* If settings and seed are the same but config_sha256 differs, a file has changed. */
-        int64_t *now = entry(seen, g_strdup(code));
-        int64_t *same = entry(seen, config);
-        int64_t *like = entry(seen, g_strdup_printf("%s\n%s %s", code, sqlite3_column_text(s, 4),
-                                                    set->all));
-        v.build = *same ? *same : *like || !*now ? v.run_id : *now;
-        *now = *same = *like = v.build;
-        int64_t *version = entry(seen, g_strdup_printf("%" G_GINT64_FORMAT " %s", v.build,
-                                                       set->fixed));
-        v.version = *version = *version ? *version : v.run_id;
-        g_array_append_val(versions, v);
-        g_ptr_array_add(last, entry(seen, g_strdup(of)));
-        if (sqlite3_column_int(s, 5))
-            *(int64_t *)g_ptr_array_index(last, last->len - 1) = versions->len;
+        if (!g_hash_table_contains(known, x.config))
+            g_hash_table_insert(known, (gpointer)x.config, hash_settings(r, x.v.run_id, swept));
+        x.settings = *(const settings *)g_hash_table_lookup(known, x.config);
+        g_array_append_val(runs, x);
     }
-    for (guint i = 0; i < versions->len; i++) {
-        analysis_version *v = &g_array_index(versions, analysis_version, i);
-        int64_t n = *(const int64_t *)g_ptr_array_index(last, i);
-        const analysis_version *latest =
-            n == 0 ? v : &g_array_index(versions, analysis_version, n - 1);
-        v->newest_build = v->build == latest->build;
+    return runs;
+}
+
+static char *place_in_build(int64_t build, const versioned_run *x)
+{
+    return g_strdup_printf("%" G_GINT64_FORMAT " %" G_GINT64_FORMAT " %s", build, x->seed,
+                           x->settings.all);
+}
+
+/* Gives a build to n runs that were requested together. They continue the build that has one of
+ * their configurations, or else their maker's last one. If that has another config_sha256 for the
+ * same settings and seed, an input file has changed, and they begin a build.
+ *
+ * builds: the last build of each maker and configuration. configs: by place_in_build. */
+static void assign_build(versioned_run *runs, guint n, GHashTable *builds, GHashTable *configs)
+{
+    int64_t *last = entry(builds, g_strdup(runs->maker)), build = *last;
+    for (guint i = 0; i < n; i++) {
+        const int64_t *own = g_hash_table_lookup(builds, runs[i].config);
+        build = own ? *own : build;
     }
-    return versions;
+    for (guint i = 0; i < n && build != 0; i++) {
+        g_autofree char *place = place_in_build(build, &runs[i]);
+        const char *config = g_hash_table_lookup(configs, place);
+        build = config && config != runs[i].config ? 0 : build;
+    }
+    *last = build != 0 ? build : runs->v.run_id;
+    for (guint i = 0; i < n; i++) {
+        runs[i].v.build = *entry(builds, g_strdup(runs[i].config)) = *last;
+        g_hash_table_insert(configs, place_in_build(*last, &runs[i]), (gpointer)runs[i].config);
+    }
+}
+
+static void assign_builds(GArray *runs)
+{
+    g_autoptr(GHashTable) builds = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    g_autoptr(GHashTable) configs = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint i = 0, n; i < runs->len; i += n) {
+        versioned_run *x = &g_array_index(runs, versioned_run, i);
+        n = 1;
+        while (i + n < runs->len && x->request != 0 && x[n].request == x->request &&
+               x[n].maker == x->maker)
+            n++;
+        assign_build(x, n, builds, configs);
+    }
 }
 
 static int by_run(const void *a, const void *b)
 {
     int64_t x = ((const analysis_version *)a)->run_id, y = ((const analysis_version *)b)->run_id;
     return (x > y) - (x < y);
+}
+
+GArray *analysis_versions(analysis_results *r, const char *ids)
+{
+    g_autoptr(GArray) runs = read_versioned_runs(r, ids);
+    assign_builds(runs);
+    g_autoptr(GHashTable) newest = g_hash_table_new(NULL, NULL);
+    ANALYSIS_EACH_IN(versioned_run, x, runs)
+        if (x->is_complete)
+            g_hash_table_insert(newest, (gpointer)x->subject, x);
+    g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    GArray *versions = g_array_new(FALSE, FALSE, sizeof(analysis_version));
+    ANALYSIS_EACH_IN(versioned_run, x, runs) {
+        const versioned_run *latest = g_hash_table_lookup(newest, x->subject);
+        int64_t *version = entry(seen, g_strdup_printf("%" G_GINT64_FORMAT " %s", x->v.build,
+                                                       x->settings.fixed));
+        x->v.version = *version = *version ? *version : x->v.run_id;
+        x->v.newest_build = !latest || x->v.build == latest->v.build;
+        g_array_append_val(versions, x->v);
+    }
+    g_array_sort(versions, by_run);
+    return versions;
 }
 
 const analysis_version *analysis_version_of(const GArray *versions, int64_t run_id)

@@ -35,10 +35,11 @@ typedef struct analysis_version {
     int64_t run_id;
     const char *code;       /* code version of the program */
     /* Runs of a scenario and policy have the same `build` if they used the same program and input
-     * files, and the same `version` if their settings are the same, too. */
+     * files, and the same `version` if their settings are the same, too. A policy's runs in one
+     * request have one build. Both numbers are the run_id of one of these runs. */
     int64_t build;
     int64_t version;
-    bool newest_build;      /* same build as the policy's last complete run, if any */
+    bool newest_build;      /* same build as the policy's newest complete run, if any */
 } analysis_version;
 
 /* The versions of these runs ("1, 4, 7"): analysis_version, in order of run_id. g_array_unref. */

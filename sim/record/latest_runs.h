@@ -4,16 +4,23 @@
 
 #pragma once
 
+/* Orders runs by when they were last requested, as the reading commands do (ANALYSIS_RECENCY). */
+#define LATEST_RECENCY \
+    "ifnull((SELECT max((request_id << 32) + position) FROM request q" \
+    " WHERE q.run_id = run.run_id), (1 << 62) + run.run_id)"
+
 /* `done`: the complete runs of each scenario's latest code version, with their seeds. */
 #define LATEST_DONE \
-    "version AS (SELECT scenario, code_version, max(run_id) FROM run" \
+    "version AS (SELECT scenario, code_version, max(" LATEST_RECENCY ") FROM run" \
     "  WHERE status = 'complete' GROUP BY scenario)," \
-    " done AS (SELECT run_id, scenario, policy, config_sha256, replication, invocation, series," \
+    " done AS (SELECT run_id, scenario, policy, config_sha256, replication, series," \
+    "  policy_sha256, " LATEST_RECENCY " AS recency," \
     "  seed || ifnull((SELECT group_concat(' ' || value, '') FROM run_param p" \
     "   WHERE p.run_id = run.run_id" \
     "   AND key IN ('scenario.decision-seed', 'scenario.traffic-seed')), '') AS seeds" \
     "  FROM run JOIN version USING (scenario, code_version)" \
-    "  LEFT JOIN run_program USING (run_id) WHERE status = 'complete')"
+    "  LEFT JOIN run_program USING (run_id) LEFT JOIN run_policy USING (run_id)" \
+    "  WHERE status = 'complete')"
 
 /* `param`: the keys of one run of each configuration, except those that name or repeat it. A key
  * of [policy] or [system] is compared only among the runs of its policy, which is its scope. */
@@ -42,16 +49,16 @@
     "   AND key GLOB 'record.*' AND key <> 'record.pcap') AS recording" \
     "  FROM config LEFT JOIN listed USING (run_id))"
 
-/* `kept`: runs of the newest series and the newest input files. If two runs have the same keys and
- * seeds but different hashes, a file has changed. Of repeated runs, the last one counts. */
+/* `kept`: runs of the last requested series, policy file and input files. If two runs have the same
+ * keys and seeds but different hashes, a file has changed. Of repeated runs, the newest counts. */
 #define LATEST_KEPT \
-    "ranked AS (SELECT *, first_value(series) OVER (PARTITION BY scenario, policy, settings" \
-    "   ORDER BY invocation DESC) AS newest_series," \
+    "ranked AS (SELECT *, first_value(ifnull(series, policy_sha256)) OVER" \
+    "   (PARTITION BY scenario, policy, settings ORDER BY recency DESC) AS newest_policy," \
     "  first_value(config_sha256) OVER (PARTITION BY scenario, policy, settings, seeds, recording" \
-    "   ORDER BY run_id DESC) AS newest_files" \
+    "   ORDER BY recency DESC) AS newest_files" \
     "  FROM done JOIN described USING (scenario, policy, config_sha256))," \
-    " kept AS (SELECT max(run_id) AS run_id, settings FROM ranked" \
-    "  WHERE series IS newest_series AND config_sha256 = newest_files" \
+    " kept AS (SELECT run_id, settings, max(recency) FROM ranked" \
+    "  WHERE ifnull(series, policy_sha256) IS newest_policy AND config_sha256 = newest_files" \
     "  GROUP BY scenario, policy, settings, seeds, replication)"
 
 #define SIM_LATEST_RUNS_SQL \

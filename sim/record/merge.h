@@ -14,7 +14,7 @@
 char *sim_run_identity(const sim_run_start *start);
 
 /* Get the complete runs of a file: identity (owned) -> run_id (int64_t *, owned). If several have
- * the same identity, the first one counts. NULL with *error. */
+ * the same identity, the last one counts. NULL with *error. */
 GHashTable *sim_record_complete_runs(sim_record *record, GError **error);
 
 /* Like sim_record_complete_runs, for a shard: a results file that is closed and not written to.

@@ -10,7 +10,7 @@
 /* Statements that create all missing tables, indexes and views. They also complete a file of an
  * older program. bare: only tables, for a file that will be merged. Free with g_free. */
 char *sim_record_schema(bool bare);
-/* Replace the views of an earlier release that lack columns. Returns an SQLite result code. */
+/* Replace the views of an earlier release that have changed. Returns an SQLite result code. */
 int sim_record_renew_views(sqlite3 *db);
 /* The query for the next free run_id. It looks into all tables, since rows may be left of a run
  * that was deleted from `run`. g_free. */

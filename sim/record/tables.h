@@ -26,8 +26,8 @@ typedef struct sim_record_table {
     const char *name;
     const char *rows;           /* what a row is; for a view, what it shows */
     const char *select;         /* SQL of a view; NULL for a table */
-    /* The last column of a view that has gained columns since an earlier release; or NULL. */
-    const char *last_column;
+    /* A part of `select` that the view of an earlier release lacks; NULL if it is unchanged. */
+    const char *newest_part;
     /* All columns except run_id, which every table has. Ends with an unnamed column. */
     const sim_record_column *columns;
     size_t row_size;            /* size of the row's struct; 0: rows.c does not write this table */

@@ -13,6 +13,7 @@
 #include "sim/common/progress.h"
 #include "sim/common/say.h"
 #include "sim/record/series.h"
+#include "sim/runs/requested.h"
 
 typedef enum series_origin {
     SERIES_NEW,
@@ -256,6 +257,7 @@ int sim_invocation_end(void)
         code = MAX(code, ended);
     }
     g_slist_free_full(current.programs, free_series);
+    sim_requested_end();
     memset(&current, 0, sizeof current);
     return code;
 }

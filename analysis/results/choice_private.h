@@ -1,0 +1,61 @@
+/* Shared by choice.c and choice_text.c.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/results/choice.h"
+#include "analysis/results/requests.h"
+
+/* How a setup differs from a chosen one. All texts are interned. */
+typedef struct difference {
+    const char *subject;        /* a key, or the header of a section that only one setup has */
+    const char *value, *chosen; /* of the key; NULL if a setup lacks it, "" for a section */
+    const char *id;             /* equal for differences that are alike except for `value` */
+} difference;
+
+/* What runs of one configuration, policy and code version share. */
+typedef struct setup {
+    const char *scenario, *policy, *code;
+    /* Keys of the scenario, sorted, and their values, without those of ANALYSIS_OF_ONE_RUN;
+     * borrowed. */
+    GPtrArray *keys, *values;
+    GPtrArray *swept;           /* keys that may differ within a set of runs that belong together */
+    const char *hash;           /* of `keys` and `values` */
+    const char *network;        /* the same without [policy] and [system] */
+    const char *why;            /* why all its runs are left out, as in `candidate`; or NULL */
+    GArray *differences;        /* difference; empty unless differences are the reason in `why` */
+    bool is_candidate, whole;   /* has a run that is not superseded; a complete one */
+    bool seen, fits;            /* seen: in a set that was tried; fits: in the chosen set */
+} setup;
+
+typedef struct candidate {
+    int64_t id, request;        /* request: ANALYSIS_LAST_REQUEST */
+    setup *of;
+    analysis_run_standing standing;
+    bool is_program;
+    const char *status, *fingerprint;
+    const char *replication;    /* ANALYSIS_REPLICATION */
+    /* Why the run is left out; "": users are not told; NULL: it is kept. If its setup has
+     * differences, this is the id of one of them. */
+    const char *why;
+} candidate;
+
+typedef struct chooser {
+    analysis_results *r;
+    const analysis_choice_options *o;
+    GPtrArray *setups, *runs;   /* elements: setup; candidate. The newest come last. */
+    bool keeps_superseded;
+    bool has_policies, compares;    /* of the chosen set; see analysis_choice */
+} chooser;
+
+/* The setup's difference with the id of `like`, or NULL. */
+static inline const difference *find_difference(const setup *s, const difference *like)
+{
+    ANALYSIS_EACH_IN(const difference, d, s->differences)
+        if (d->id == like->id)
+            return d;
+    return NULL;
+}
+
+/* The text of analysis_choice.left_out. The runs must be sorted by id. */
+char *analysis_left_out_text(const chooser *c);
