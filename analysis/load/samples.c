@@ -335,7 +335,7 @@ static double dropped_in_service(const analysis_agent_samples *a)
     return sum;
 }
 
-/* For runs without rows in queue_drop. Samples count the drops of all causes, signalling included,
+/* For runs from before queue_drop. Samples count the drops of all causes, signalling included,
  * so the run's totals tell how many met a full queue, and how large they were. Without these
  * totals, all drops count, with the size of forwarded packets. */
 static void estimate_overflow(const agent_reader *reader)
@@ -424,7 +424,9 @@ GPtrArray *analysis_agents_sampled(analysis_results *r, int64_t run_id)
     }
     const bool has_overflows = read_agent_samples(r, run_id, readers);
     read_absences(r, run_id, readers);
-    if (!has_overflows) {
+    if (!has_overflows &&
+        !analysis_any(r, "SELECT 1 WHERE " ANALYSIS_RECORDS_OVERFLOWS("%" G_GINT64_FORMAT),
+                      run_id)) {
         read_queue_drops(r, run_id, readers);
         for (guint i = 0; i < agents->len; i++)
             estimate_overflow(&all[i]);

@@ -100,6 +100,10 @@ analysis_work analysis_server_work(const analysis_server *server, double packets
 /* Share of `seconds` that an agent needs for this traffic; NAN if its capacity is unlimited. */
 double analysis_server_load(const analysis_server *server, double packets, double bytes,
                             double seconds);
+/* SQL: did the release that made this run write the table queue_drop? A run may have no row there
+ * because it overflowed only after its last sample, so a key that is newer than the table tells. */
+#define ANALYSIS_RECORDS_OVERFLOWS(RUN_ID) \
+    "EXISTS (SELECT 1 FROM run_param WHERE run_id = " RUN_ID " AND key = 'mobile-nodes.setup-time')"
 /* analysis_agent_samples of a run, in the order of analysis_agents; freed with the array. */
 GPtrArray *analysis_agents_sampled(analysis_results *results, int64_t run_id);
 /* Like analysis_agents_sampled, for callers that visit all runs. The samples may be shared with

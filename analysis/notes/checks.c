@@ -5,6 +5,7 @@
 #include "analysis/accuracy/idle_failure.h"
 #include "analysis/accuracy/transient.h"
 #include "analysis/load/bottlenecks.h"
+#include "analysis/load/samples.h"
 
 /* SQL: a setting and a metric of the row `run`. */
 #define SETTING(KEY) "(SELECT value FROM run_param WHERE run_id = run.run_id AND key = " KEY ")"
@@ -82,6 +83,7 @@ static char *check_recorded_drops(analysis_results *results, const char *ids)
         "SELECT run_id, NULL, NULL FROM %s l JOIN node USING (run_id, node_id)"
         " WHERE run_id IN (%s) AND kind = 'home-agent' AND cause = 'queue-full'"
         " AND run_id NOT IN (SELECT run_id FROM queue_drop)"
+        " AND NOT " ANALYSIS_RECORDS_OVERFLOWS("l.run_id")
         " AND EXISTS (SELECT 1 FROM ha_sample s WHERE s.run_id = l.run_id"
         "  AND s.node_id = l.node_id AND s.dropped_packets > 0)",
         analysis_has_table(results, "application_loss") ? "application_loss" : "loss", ids);
