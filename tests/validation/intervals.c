@@ -12,14 +12,12 @@ enum { SAMPLES = 2000, RUNS = 20, FEW = 8 };
 #define FIGURE(metric) \
     "SELECT run_id, value FROM metric WHERE node_id IS NULL AND name = '" metric "' ORDER BY run_id"
 
-/* The metrics with the most skewed values, under the policies for which Student's interval of few
- * runs is worst. */
+/* The metrics with the most skewed values, under the policy for which Student's interval of few
+ * runs is worst. That interval is the negative control, so a case needs a heavy tail. */
 static const validation_case cases[] = {
     {.name = "interval: delay, hybrid:safe", .scenario = "intervals-safe",
      .figure = FIGURE("delay_mean")},
     {.name = "interval: loss, hybrid:safe", .scenario = "intervals-safe",
-     .figure = FIGURE("loss_ratio")},
-    {.name = "interval: loss, fair", .scenario = "intervals-fair",
      .figure = FIGURE("loss_ratio")},
 };
 
