@@ -89,7 +89,7 @@ trace=${MIP6_SHARED:-$here/../../../shared}/data/bologna-acosta.fcd.xml.gz
 # ---- table --------------------------------------------------------------------------------------
 
 {
-    q ".param set :policy '$policy'" ".read $here/course-says.sql"
+    q -cmd ".param set :policy '$policy'" < "$here/course-says.sql"
     printf '\nSeed of the test cases marked °: %s; SEED=%s reproduces them.\n' "$seed" "$seed"
 } > "$work/course.md"
 rm "$folder/seed"
