@@ -10,6 +10,7 @@
 #include <glib.h>
 #include <sqlite3.h>
 #include <stdbool.h>
+#include <sys/types.h>
 
 /* The write-ahead log beside an open database. */
 typedef struct sim_place {
@@ -29,12 +30,16 @@ bool sim_place_is_lost(sqlite3 *db);
 /* Is the open file `fd` the one at `path`? */
 bool sim_place_is_at(int fd, const char *path);
 
+/* Create an empty database if there is none, with the permissions that the umask allows. SQLite
+ * would never let the group write. Errors are left to SQLite, which opens the file next. */
+void sim_place_create(const char *path);
 /* An unused name beside `path`; g_free. */
 char *sim_place_beside(const char *path);
 /* Copy an open database, including its log, to a new file. Returns an SQLite code. */
 int sim_place_copy(sqlite3 *db, const char *to);
-/* Copy an open file, to which nobody writes, to a new file. False with *error. */
-bool sim_place_copy_file(int fd, const char *to, GError **error);
+/* Copy an open file, to which nobody writes, to a new file. mode: as for open(2). False with
+ * *error. */
+bool sim_place_copy_file(int fd, const char *to, mode_t mode, GError **error);
 /* Grow the database file to the size that it will have with the log and the open transaction
  * merged. Otherwise a full disk could stop the merge half-way, and corrupt the file. Returns an
  * SQLite code, or SIM_PLACE_QUOTA if the file cannot grow although the disk has room. */

@@ -33,15 +33,22 @@ typedef struct home_entry {
     copy_size size;
 } home_entry;
 
+/* Those who may read the original may also write the copy, as far as the umask allows. A private
+ * file thus stays private. */
+static mode_t mode_of_copy(const struct stat *original)
+{
+    const mode_t readers = (original->st_mode & 0444) | S_IRUSR;
+    return readers | readers >> 1 | (original->st_mode & 0111);
+}
+
 bool sim_copy_file(const char *from, const char *to, GError **error)
 {
     struct stat st;
     int fd = open(from, O_RDONLY | O_CLOEXEC);
     if (fd < 0)
         return sim_cli_cannot(error, from, g_strerror(errno));
-    bool good = sim_place_copy_file(fd, to, error);
-    if (good && (fstat(fd, &st) != 0 || chmod(to, (st.st_mode & 0777) | S_IRUSR) != 0))
-        good = sim_cli_cannot(error, to, g_strerror(errno));
+    bool good = fstat(fd, &st) == 0 ? sim_place_copy_file(fd, to, mode_of_copy(&st), error)
+                                    : sim_cli_cannot(error, from, g_strerror(errno));
     close(fd);
     return good;
 }
@@ -92,7 +99,7 @@ static void place_entry(sim_copies *c, const char *path)
         return;
     if (stat(path, &st) != 0 || !S_ISDIR(st.st_mode))
         sim_copy_file(path, to, &c->error);
-    else if (mkdir(to, (st.st_mode & 0777) | S_IRWXU) != 0)
+    else if (mkdir(to, mode_of_copy(&st) | S_IRWXU) != 0)
         sim_cli_cannot(&c->error, to, g_strerror(errno));
 }
 

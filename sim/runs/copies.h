@@ -25,5 +25,5 @@ void sim_copies_add_program(sim_copies *copies, const char *path);
  * False with *error if any file could not be copied. */
 bool sim_copies_finish(sim_copies *copies, GPtrArray *notes, GError **error);
 
-/* Copy a single file with its permissions. False with *error. */
+/* Copy a single file, which stays executable or private. False with *error. */
 bool sim_copy_file(const char *from, const char *to, GError **error);
