@@ -7,8 +7,6 @@
 #include "sim/record/record.h"
 
 sqlite3 *sim_record_database(sim_record *record);
-/* Write the row of run_directory, after the run's settings. Returns an SQLite code. */
-int sim_record_add_directory(sim_record *record, int64_t run_id);
 /* Set an error "PATH: text". Returns false. */
 bool sim_cannot(GError **error, const char *path, const char *format, ...) G_GNUC_PRINTF(3, 4);
 /* Set an error for an SQLite code. Returns false. */

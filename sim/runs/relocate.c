@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/record/directory.h"
 #include "sim/scenario/shipped.h"
 
 /* The absolute path of `file` in `folder` (g_free), or NULL if it cannot be read. */
@@ -15,21 +16,6 @@ static char *readable_in(const char *folder, const char *file)
     g_autofree char *path = g_canonicalize_filename(joined, NULL);
     return g_file_test(path, G_FILE_TEST_IS_REGULAR) && access(path, R_OK) == 0
         ? g_steal_pointer(&path) : NULL;
-}
-
-/* The relative path that leads from `folder` to `file`, such as "./../walk.movements"; g_free. */
-static char *path_from_folder(const char *folder, const char *file)
-{
-    g_auto(GStrv) from = g_strsplit(folder, "/", -1), to = g_strsplit(file, "/", -1);
-    size_t common = 0;
-    while (from[common] && g_strcmp0(from[common], to[common]) == 0)
-        common++;
-    GString *path = g_string_new(".");
-    for (size_t i = common; from[i] && *from[i]; i++)
-        g_string_append(path, "/..");
-    for (size_t i = common; to[i]; i++)
-        g_string_append_printf(path, "/%s", to[i]);
-    return g_string_free(path, FALSE);
 }
 
 static char *find_by_tail(const char *stored, const char *now)
@@ -46,8 +32,8 @@ static char *find_by_tail(const char *stored, const char *now)
 
 char *sim_relocate(const char *stored, const char *then, const char *now)
 {
-    g_autofree char *relative = then ? path_from_folder(then, stored) : NULL;
-    char *found = relative ? readable_in(now, relative) : NULL;
+    g_autofree char *moved = then ? sim_path_after_move(stored, then, now) : NULL;
+    char *found = moved ? readable_in("/", moved) : NULL;
     found = found ? found : readable_in("/", stored);
     return found ? found : find_by_tail(stored, now);
 }
