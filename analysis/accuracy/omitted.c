@@ -172,9 +172,45 @@ static bool has_stalled_downloads(analysis_results *results, const char *run_ids
            analysis_time_cut_by_end(results, &cases) > MUCH;
 }
 
+static bool leaves_nodes_down(analysis_results *results, const char *run_ids,
+                              const analysis_metric_row *row, const analysis_means *means)
+{
+    if (!(row->omits & ANALYSIS_OMITS_DOWNTIME))
+        return false;
+    /* A node may be down without an outage, as when it has no traffic. */
+    if (analysis_is_outage_duration(row) &&
+        means->mean(means->of, "failure_outages_unfinished") == 0)
+        return false;
+    const double down = count_for(row, means, "down_at_end");
+    /* Older runs lack that metric, but have a row for each outage. */
+    const analysis_cases cases = {ANALYSIS_OUTAGES, run_ids, row->of_class, 0};
+    return isnan(down) ? analysis_censoring_of(results, &cases).at_end > 0 : down > 0;
+}
+
+/* The count of unfinished outages covers all nodes. Once a class or site has recovered, only
+ * departures can have censored its outages. Rows do not tell the site, so those of all nodes stand
+ * in for a site's. */
+static bool has_recovered_alone(analysis_results *results, const char *run_ids,
+                                const analysis_metric_row *row, const analysis_means *means)
+{
+    if (!row->of_class || !analysis_is_outage_duration(row) ||
+        count_for(row, means, "down_at_end") != 0)
+        return false;
+    analysis_cases cases = {ANALYSIS_OUTAGES, run_ids, row->of_class, 0};
+    if (analysis_censoring_of(results, &cases).all == 0)
+        cases.of_class = NULL;
+    return means->mean(means->of, row->name) == 0 ||
+           analysis_censoring_of(results, &cases).left == 0 ||
+           analysis_survival_of(results, &cases).tail == 0;
+}
+
 static bool is_censored(analysis_results *results, const char *run_ids,
                         const analysis_metric_row *row, const analysis_means *means)
 {
+    if (leaves_nodes_down(results, run_ids, row, means))
+        return true;
+    if (has_recovered_alone(results, run_ids, row, means))
+        return false;
     for (const omission *o = omissions; o < omissions + G_N_ELEMENTS(omissions); o++) {
         if (!o->censored || !omission_applies(o, row))
             continue;
@@ -197,7 +233,8 @@ analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *ru
     /* The mean omits failed reassignments, so a mean of 0 s is only a lower bound if any failed. */
     const bool omits_all = mean == 0 && (row->omits & ANALYSIS_OMITS_REASSIGNMENTS) &&
         means->mean(means->of, "moves_failed") > 0;
-    return (analysis_accuracy){.censored = censored, .lower_bound = censored || omits_all};
+    return (analysis_accuracy){.censored = censored, .lower_bound = censored || omits_all,
+                               .still_down = leaves_nodes_down(results, run_ids, row, means)};
 }
 
 typedef struct stored_runs {

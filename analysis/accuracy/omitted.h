@@ -24,7 +24,12 @@ typedef struct analysis_accuracy {
      * left count only if the longest cases are among them. */
     bool censored;
     bool lower_bound;           /* the value is likely too low, for this or another reason */
+    /* The value is censored because nodes were still down after a failure when some run ended.
+     * Nothing limits how long they stay down, so the value meets no upper limit. */
+    bool still_down;
 } analysis_accuracy;
+
+#define ANALYSIS_STILL_DOWN "nodes were still down when the run ended"
 
 /* run_ids is a list such as "1, 2, 5", and `means` gives the means of metrics over those runs. */
 analysis_accuracy analysis_accuracy_of(analysis_results *results, const char *run_ids,

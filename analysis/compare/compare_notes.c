@@ -52,28 +52,36 @@ static void note_mixture(analysis_comparison *c, analysis_results *r)
     analysis_compare_note(c, "mixed-runs", NULL, NAN);
 }
 
-/* Did the end of the runs censor more than this share of the cases, under any policy? */
-static bool run_end_censors(const analysis_comparison *c, analysis_results *r,
-                            analysis_case_kind kind, double share)
+/* Did the end of the runs censor many downloads, under any policy? */
+static bool run_end_censors_downloads(const analysis_comparison *c, analysis_results *r)
 {
+    static const double FEW = 0.01;
     for (guint k = 0; k < c->n_policies; k++) {
         g_autofree char *ids = analysis_compare_ids(c, k);
-        const analysis_cases cases = {kind, ids, NULL, 0};
+        const analysis_cases cases = {ANALYSIS_DOWNLOADS, ids, NULL, 0};
         const analysis_censoring x = analysis_censoring_of(r, &cases);
-        if (x.at_end > share * x.all)
+        if (x.at_end > FEW * x.all)
             return true;
     }
     return false;
 }
 
+static bool ends_with_nodes_down(const analysis_comparison *c)
+{
+    ANALYSIS_EACH(const analysis_compared, m, c->metrics)
+        for (guint k = 0; k < c->n_policies; k++)
+            if (m->cells[k].accuracy.still_down)
+                return true;
+    return false;
+}
+
 static void note_unfinished(analysis_comparison *c, analysis_results *r)
 {
-    static const double FEW_OUTAGES = 0.05, FEW_DOWNLOADS = 0.01;
-    if (run_end_censors(c, r, ANALYSIS_OUTAGES, FEW_OUTAGES))
+    if (ends_with_nodes_down(c))
         analysis_compare_note(c, "censored-outages", NULL, NAN);
     if (c->uncensored)
         analysis_compare_note(c, "omitted-downloads", NULL, NAN);
-    else if (c->reacts && run_end_censors(c, r, ANALYSIS_DOWNLOADS, FEW_DOWNLOADS))
+    else if (c->reacts && run_end_censors_downloads(c, r))
         analysis_compare_note(c, "censored-downloads", NULL, NAN);
 }
 

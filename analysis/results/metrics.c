@@ -39,7 +39,8 @@ unsigned analysis_omissions_named(const char *words)
 {
     static const char *const names[] = {
         "downloads", "small-downloads", "stalled", "lost", "queued", "growth", "outages",
-        "unattributed", "signalling-outages", "reassignments", "handshakes", "returns", NULL};
+        "unattributed", "signalling-outages", "reassignments", "handshakes", "returns", "downtime",
+        NULL};
     return flags_named(words, names);
 }
 
@@ -135,6 +136,11 @@ char *analysis_metric_axis(const analysis_metric_row *row, double *factor)
 bool analysis_is_outage_duration(const analysis_metric_row *row)
 {
     return row->kaplan_meier && (row->omits & ANALYSIS_OMITS_OUTAGES);
+}
+
+bool analysis_is_downtime(const analysis_metric_row *row)
+{
+    return (row->omits & ANALYSIS_OMITS_DOWNTIME) && !analysis_is_outage_duration(row);
 }
 
 bool analysis_is_run_maximum(const analysis_metric_row *row)

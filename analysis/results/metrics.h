@@ -41,7 +41,8 @@ typedef enum analysis_omission {
     ANALYSIS_OMITS_SIGNALLING_OUTAGES = 1 << 8,
     ANALYSIS_OMITS_REASSIGNMENTS = 1 << 9,      /* those that failed */
     ANALYSIS_OMITS_HANDSHAKES = 1 << 10,        /* those that were abandoned */
-    ANALYSIS_OMITS_RETURNS = 1 << 11            /* agents that never regain their share */
+    ANALYSIS_OMITS_RETURNS = 1 << 11,           /* agents that never regain their share */
+    ANALYSIS_OMITS_DOWNTIME = 1 << 12           /* the time that nodes stay down after the end */
 } analysis_omission;
 
 /* Both convert words, separated by blanks, to flags. They return 0 for NULL, and if a word is
@@ -60,7 +61,9 @@ typedef struct analysis_metric_row {
     unsigned families;          /* analysis_family */
     unsigned omits;             /* analysis_omission */
     analysis_statistic statistic;
-    bool kaplan_meier, primary, price, unserved;
+    bool kaplan_meier, primary, price, unserved, of_failure;
+    const char *superseded_by;
+    bool after_warm_up;         /* it covers all of the run after the warm-up, and nothing before */
     bool per_agent, per_class, by_loss, node_counts, open_loop;
     bool scales;                /* runs with a sample of the sessions have it */
     /* The next members are set for a class's metric, such as loss_ratio@commuters. */
@@ -89,6 +92,8 @@ bool analysis_is_loss_share(const analysis_metric_row *row);
 bool analysis_is_queue_peak(const analysis_metric_row *row);
 /* Is the metric a statistic of the durations of outages that failures have caused? */
 bool analysis_is_outage_duration(const analysis_metric_row *row);
+/* Is the metric the total time for which nodes were unreachable, in any unit? */
+bool analysis_is_downtime(const analysis_metric_row *row);
 
 /* Is this the label of the oracle? */
 bool analysis_is_oracle(const char *policy);

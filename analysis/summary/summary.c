@@ -191,7 +191,7 @@ static bool put_metric_row(table *t, const analysis_metric_row *m, bool always)
 {
     g_autofree analysis_cell *cells = g_new(analysis_cell, t->n);
     /* Only runs with a failure have a downtime, and then even a value of 0 is their main result. */
-    const bool shows_zero = strcmp(m->name, "downtime_per_node") == 0;
+    const bool shows_zero = analysis_is_downtime(m) && m->primary;
     bool any = false;
     for (guint i = 0; i < t->n; i++) {
         cells[i] = analysis_cell_of(t->results, t->columns[i], m->name);

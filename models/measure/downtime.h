@@ -33,6 +33,19 @@ typedef struct model_path {
 
 static_assert(sizeof(model_path) == 16 && MODEL_N_CAUSES <= UINT8_MAX, "there may be millions");
 
+/* A sum over periods. A direction counts twice if it is its node's only one. */
+typedef struct model_downtime_sum {
+    sim_u128 measured_ns;           /* downtime after the warm-up */
+    sim_u128 early_ns;              /* downtime by failures before that */
+    uint64_t still_down;            /* see the metric down_at_end */
+} model_downtime_sum;
+
+void model_downtime_add(model_downtime_sum *sum, const model_downtime_sum *period);
+/* Writes the metrics of nodes that existed for node_seconds after the warm-up. suffix: "" for all
+ * nodes, or "@NAME". */
+void model_downtime_put(const model_measure *m, const model_downtime_sum *sum, double node_seconds,
+                        const char *suffix);
+
 /* The recorder keeps m->downtime, which is NULL without setup.places. */
 
 /* An application packet of the node was lost at entity `where`, in a run with failures. */

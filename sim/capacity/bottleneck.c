@@ -130,6 +130,15 @@ static bool fails_any_of(const capacity_policy *p, const capacity_try *t, const 
     return false;
 }
 
+static bool is_down_too_long(const capacity_policy *p, const capacity_try *t)
+{
+    ANALYSIS_EACH(const analysis_requirement, r, p->requirements)
+        if ((analysis_metric_row_find(r->metric)->omits & ANALYSIS_OMITS_DOWNTIME) &&
+            capacity_fails(r, t))
+            return true;
+    return false;
+}
+
 /* Names the timer that starts the recovery. */
 static char *outage_bottleneck(const capacity_crash *crash)
 {
@@ -151,8 +160,7 @@ char *capacity_bottleneck(const capacity_policy *p)
     if (t->network->in_service == 0)
         return g_strdup("no agent is in service");
     if (capacity_fails_only_in_outage(t))
-        return fails_any_of(p, t, CAPACITY_OUTAGE_METRICS) ? outage_bottleneck(&t->recovery->crash)
-                                                           : NULL;
+        return is_down_too_long(p, t) ? outage_bottleneck(&t->recovery->crash) : NULL;
     if (p->losses)
         return p->losses->lost > 0 ? loss_bottleneck(p, t) : NULL;
     if (t->fault == CAPACITY_BLOCKING || fails_any_of(p, t, CAPACITY_REFUSAL_METRICS))

@@ -202,6 +202,19 @@ static bool check_required_policies(const capacity_study *s, GPtrArray *errors)
     return true;
 }
 
+/* The crash and the recovery lie in the warm-up, so a metric that omits the warm-up would pass any
+ * limit. It still has a meaning for the failures that the scenario itself has. */
+static bool check_crash_metrics(const capacity_study *s, GPtrArray *errors)
+{
+    ANALYSIS_EACH(const analysis_requirement, r, s->question.requirements)
+        if (s->question.crashes && !s->base->has_failures &&
+            analysis_metric_row_find(r->metric)->of_failure && !capacity_is_on_failure(r))
+            return refuse_request(errors, "--require: %s omits the warm-up, in which --failures "
+                                  "simulates the crash. Require downtime_per_node instead, as in "
+                                  "'downtime_per_node<1 s'", r->metric);
+    return true;
+}
+
 static bool check_growth(const capacity_study *s, GPtrArray *errors)
 {
     if (s->question.growth == 0)
@@ -244,7 +257,8 @@ capacity_study *capacity_study_new(const capacity_request *r, GPtrArray *errors)
                                 .policies = s->policies, .times = 1};
     const bool good = read_plan_axis(s, errors) && read_own_network(s, errors) &&
                       check_varied_traffic(s, errors) && check_ends(s, errors) &&
-                      check_required_policies(s, errors) && check_growth(s, errors);
+                      check_required_policies(s, errors) && check_crash_metrics(s, errors) &&
+                      check_growth(s, errors);
     return good ? g_steal_pointer(&s) : NULL;
 }
 

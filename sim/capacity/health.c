@@ -189,6 +189,18 @@ static const char *censored_metric_of(const capacity_policy *p, analysis_results
     return NULL;
 }
 
+static void find_unbounded(const capacity_policy *p, analysis_results *results,
+                           const analysis_runs *runs, capacity_try *t)
+{
+    g_clear_slist(&t->unbounded, NULL);
+    ANALYSIS_EACH(analysis_requirement, r, p->requirements) {
+        const analysis_metric_row *row = analysis_metric_row_find(r->metric);
+        if (r->op[0] == '<' && row->of_failure &&
+            analysis_runs_accuracy(results, runs, row).still_down)
+            t->unbounded = g_slist_prepend(t->unbounded, r);
+    }
+}
+
 void capacity_add_runs(const capacity_policy *p, analysis_results *results, capacity_try *t,
                        const int64_t *run_ids, guint n)
 {
@@ -201,7 +213,10 @@ void capacity_add_runs(const capacity_policy *p, analysis_results *results, capa
     t->notes = analysis_notes_collect(results, ids);
     t->postponed_loss = postponed_loss_of(t);
     t->censored_metric = censored_metric_of(p, results, t);
-    if (t->postponed_loss > 0 && !tolerates_full_queues(p, t->postponed_loss))
+    find_unbounded(p, results, &(analysis_runs){.ids = ids}, t);
+    if (t->unbounded)
+        t->caveat = CAPACITY_STILL_DOWN;
+    else if (t->postponed_loss > 0 && !tolerates_full_queues(p, t->postponed_loss))
         t->caveat = CAPACITY_GROWING_QUEUES;
     else if (t->censored_metric)
         t->caveat = CAPACITY_CENSORED;

@@ -20,6 +20,12 @@ static double miss_of(const analysis_requirement *r, double mean)
     return is / fmax(most, NOTHING);
 }
 
+bool capacity_meets(const analysis_requirement *r, const capacity_try *t)
+{
+    return analysis_requirement_allows(r, capacity_mean(t, r->metric)) &&
+           !g_slist_find(t->unbounded, r);
+}
+
 /* Is u a try of t's value, or of the next smaller or larger value that was tried? */
 static bool is_adjacent(const capacity_policy *p, const capacity_try *t, const capacity_try *u)
 {
@@ -100,6 +106,9 @@ static capacity_verdict judge_one(const analysis_requirement *r, const capacity_
     const double *x = (const double *)(const void *)values->data;
     const analysis_sample sample = analysis_sample_of(x, values->len);
     const double mean = sample.mean;
+    /* Further runs cannot undo this. The lower bound still tells which value comes closest. */
+    if (g_slist_find(t->unbounded, r))
+        return (capacity_verdict){.is_significant = true, .miss = 1 + miss_of(r, mean)};
     const analysis_interval i = analysis_mean_interval(&sample, 0.95);
     capacity_verdict v = {.holds = analysis_requirement_allows(r, mean), .miss = miss_of(r, mean)};
     v.needed = mean > r->value ? capacity_runs_above(x, values->len, r->value)
@@ -187,8 +196,7 @@ static capacity_verdict judge_postponed_loss(const capacity_policy *p,
 static bool meets_lasting_requirements(const capacity_policy *p, const capacity_try *t)
 {
     ANALYSIS_EACH(const analysis_requirement, r, p->requirements)
-        if (!capacity_is_about(r, CAPACITY_FAILURE_METRICS) &&
-            !analysis_requirement_allows(r, capacity_mean(t, r->metric)))
+        if (!capacity_is_on_failure(r) && !capacity_meets(r, t))
             return false;
     return true;
 }
@@ -258,8 +266,7 @@ void capacity_judge(const capacity_policy *p)
 
 bool capacity_fails(const analysis_requirement *r, const capacity_try *t)
 {
-    const double mean = capacity_mean(t, r->metric);
-    return !isnan(mean) && !analysis_requirement_allows(r, mean);
+    return !isnan(capacity_mean(t, r->metric)) && !capacity_meets(r, t);
 }
 
 bool capacity_loses(const capacity_policy *p, const capacity_try *t)
@@ -278,7 +285,7 @@ bool capacity_only_loses(const capacity_policy *p, const capacity_try *t)
 const analysis_requirement *capacity_first_unmet(const capacity_policy *p, const capacity_try *t)
 {
     ANALYSIS_EACH(const analysis_requirement, r, p->requirements)
-        if (!analysis_requirement_allows(r, capacity_mean(t, r->metric)))
+        if (!capacity_meets(r, t))
             return r;
     return NULL;
 }

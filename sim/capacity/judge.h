@@ -15,6 +15,8 @@ bool capacity_may_be_lucky(const capacity_try *t);
 
 /* Does the mean over the try's runs exist, and fail this requirement? */
 bool capacity_fails(const analysis_requirement *r, const capacity_try *t);
+/* Do the runs of the try show that the requirement holds on average? */
+bool capacity_meets(const analysis_requirement *r, const capacity_try *t);
 /* The first requirement that the try fails or has no value for, or NULL. */
 const analysis_requirement *capacity_first_unmet(const capacity_policy *policy,
                                                  const capacity_try *t);

@@ -48,11 +48,17 @@ bool capacity_is_about(const analysis_requirement *r, const char *metrics)
     return is_in_word_list(metrics, r->metric, strcspn(r->metric, "@"));
 }
 
+bool capacity_is_on_failure(const analysis_requirement *r)
+{
+    const analysis_metric_row *row = analysis_metric_row_find(r->metric);
+    return row->of_failure && !row->after_warm_up;
+}
+
 guint capacity_n_lasting(const GPtrArray *requirements)
 {
     guint n = 0;
     ANALYSIS_EACH(const analysis_requirement, r, requirements)
-        n += !capacity_is_about(r, CAPACITY_FAILURE_METRICS);
+        n += !capacity_is_on_failure(r);
     return n;
 }
 

@@ -53,6 +53,8 @@ bool capacity_varies_agents(const capacity_question *question);
 bool capacity_is_limit_on(const analysis_requirement *r, const char *metrics);
 /* Is this a requirement on one of these metrics, for all nodes or for a class or a site? */
 bool capacity_is_about(const analysis_requirement *r, const char *metrics);
+/* Is the requirement on a failure itself, so that it covers a crash that lies in the warm-up? */
+bool capacity_is_on_failure(const analysis_requirement *r);
 /* The number of requirements (analysis_requirement) that are not on a failure itself. */
 guint capacity_n_lasting(const GPtrArray *requirements);
 /* The strictest of the requirements (analysis_requirement) that capacity_is_limit_on selects, or
@@ -64,12 +66,6 @@ const analysis_requirement *capacity_limit_on(const GPtrArray *requirements, con
 #define CAPACITY_LOAD_METRICS "busiest_load peak_load mean_load"
 #define CAPACITY_REFUSAL_METRICS "never_served_nodes refused_nodes failed_registrations"
 #define CAPACITY_DELAY_METRICS "delay_mean delay_p50 delay_p90 delay_p99 delay_p999 delay_max"
-#define CAPACITY_OUTAGE_METRICS \
-    "downtime_per_node failure_outage_mean failure_outage_median failure_outage_p99"
-#define CAPACITY_FAILURE_METRICS \
-    CAPACITY_OUTAGE_METRICS " failure_outages failure_outages_unfinished failure_nodes_hit " \
-    "failure_nodes_unhurt survivors_jain_load survivors_peak_to_mean_load storm_bu_per_s " \
-    "storm_queue_packets"
 #define CAPACITY_DOWNLOAD_METRICS \
     "download_time_mean download_time_p50 download_time_p99 small_download_time_mean " \
     "small_download_time_p99 slowest_nodes_rate goodput downloads downloads_unfinished " \

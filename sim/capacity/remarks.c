@@ -24,6 +24,9 @@ static const char *mean_share_text(const capacity_try *t, const char *name)
 const char *capacity_caveat_text(const capacity_try *t)
 {
     switch (t->caveat) {
+    case CAPACITY_STILL_DOWN:
+        return analysis_print(ANALYSIS_STILL_DOWN ", so no upper limit on their downtime holds%s",
+                              t->recovery ? "" : " (lengthen scenario.duration)");
     case CAPACITY_GROWING_QUEUES:
         return analysis_print("queues are still growing at the end: a longer run would lose %s of "
                               "the packets or more",
@@ -127,9 +130,10 @@ static char *unmet_metrics_text(const capacity_question *q, const capacity_polic
     ANALYSIS_EACH(const analysis_requirement, r, p->requirements) {
         const analysis_metric_row *row = analysis_metric_row_find(r->metric);
         const double mean = capacity_mean(t, r->metric);
-        if (analysis_requirement_allows(r, mean))
+        if (capacity_meets(r, t))
             continue;
-        g_string_append_printf(out, "%s%s %s", out->len ? " and " : "", row->words,
+        g_string_append_printf(out, "%s%s %s%s", out->len ? " and " : "", row->words,
+                               g_slist_find(t->unbounded, r) ? "at least " : "",
                                isnan(mean) ? "without a value"
                                            : analysis_value_text(row->unit, mean));
         if (hardly_changes(p, t, r->metric))
@@ -211,6 +215,8 @@ static void remark_on_search(remark_list *list, const capacity_policy *p, bool i
         add_remark(list, "More replications might show that %s would do%s too.",
                    named_try(list, beyond),
                    !q->crashes ? "" : t->recovery ? " after a crash" : " for a planned outage");
+    if (beyond != t && beyond->unbounded)
+        add_remark(list, "With %s, %s.", named_try(list, beyond), capacity_caveat_text(beyond));
     if (t->caveat && (t->stated.holds || capacity_first_unmet(p, t)))
         add_remark(list, "With %s, %s.", named_try(list, t), capacity_caveat_text(t));
     end_search_remarks(list);
@@ -251,6 +257,7 @@ static const char *aftermath_text(const capacity_question *q, const capacity_pol
         isnan(load) ? "" : analysis_print("the busiest %s at %s and ", capacity_noun(q),
                                           capacity_load_text(load)),
         mean_share_text(t, "loss_ratio"),
+        t->unbounded ? "The outage lasts at least" :
         outage_counts ? "The last node is served again after"
                       : "The outage, which does not count, lasts", outage, recovery_text(p, r));
 }

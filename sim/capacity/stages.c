@@ -27,8 +27,7 @@ typedef struct year_study {
  * the scenario has failures of its own. */
 static bool concerns_only_crash(const capacity_study *s, const analysis_requirement *r)
 {
-    return s->question.crashes && !s->base->has_failures &&
-           capacity_is_about(r, CAPACITY_FAILURE_METRICS);
+    return s->question.crashes && !s->base->has_failures && capacity_is_on_failure(r);
 }
 
 /* An answer without tries. */

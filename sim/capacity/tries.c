@@ -161,6 +161,7 @@ void capacity_try_free(capacity_try *t)
     g_array_unref(t->overrides);
     g_array_unref(t->run_ids);
     g_hash_table_unref(t->values);
+    g_slist_free(t->unbounded);
     g_free(t->recovery);
     g_clear_pointer(&t->notes, g_ptr_array_unref);
     g_free(t);

@@ -23,6 +23,7 @@ typedef enum capacity_fault {
 /* Why the runs of a try may look better than the network is. */
 typedef enum capacity_caveat {
     CAPACITY_NO_CAVEAT,
+    CAPACITY_STILL_DOWN,        /* see unbounded */
     CAPACITY_GROWING_QUEUES,    /* see postponed_loss */
     CAPACITY_CENSORED,          /* see censored_metric */
     CAPACITY_LATE_IN_TRACE      /* a crash was judged on a later part of the mobility trace */
@@ -72,6 +73,9 @@ typedef struct capacity_try {
     bool is_limited_by_packets; /* `capacity-packets` is the tighter limit of the busiest agent */
     double postponed_loss;      /* least loss in the long run if queues still grow; otherwise 0 */
     const char *censored_metric;        /* borrowed: it is only a lower bound; or NULL */
+    /* analysis_requirement, borrowed: the upper limits that fail whatever the mean, because nodes
+     * were still down when a run ended. */
+    GSList *unbounded;
     capacity_caveat caveat;
     GPtrArray *notes;           /* analysis_note of all its runs; NULL before the first */
     bool is_unsettled;          /* see capacity_policy */

@@ -105,8 +105,10 @@ Test(models_classes, a_class_of_all_nodes_has_the_figures_of_the_run)
             continue;
         double value = tally_metric_of(&t, name);
         cr_assert_float_eq(value, tally_metric_of(&t, m->name), 1e-9, "%s", name);
-        /* No time of an outage goes unobserved. */
-        cr_assert((value > 0) != g_str_equal(m->name, "failure_unobserved_time"), "%s", name);
+        /* No time of an outage goes unobserved, and all nodes recover. */
+        const bool is_zero = g_str_equal(m->name, "failure_unobserved_time") ||
+                             g_str_equal(m->name, "down_at_end");
+        cr_assert((value > 0) != is_zero, "%s", name);
         n++;
     }
     cr_assert_geq(n, 7);
