@@ -136,7 +136,7 @@ char *sim_hint_file(const sim_syntax *command, const char *path)
     if (takes_scenario && !takes_results && sim_hint_is_database(path))
         return refuse_results(command, path);
     if (takes_results && !takes_scenario && sim_hint_is_scenario(path))
-        return refuse_scenario(command, path);
+        return strstr(command->arguments, "FILE|DB") ? NULL : refuse_scenario(command, path);
     if (!takes_results && !takes_scenario)
         return NULL;
     if (g_file_test(path, G_FILE_TEST_IS_DIR))

@@ -1,0 +1,92 @@
+/* See scenario_results.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/cli/scenario_results.h"
+
+#include "analysis/results/open.h"
+#include "analysis/results/recency.h"
+#include "analysis/results/versions.h"
+#include "models/world.h"
+#include "sim/common/say.h"
+#include "sim/hints/command_line.h"
+#include "sim/policy_loader/policy_file.h"
+#include "sim/runs/batch.h"
+#include "sim/scenario/layers.h"
+
+/* Reads no more than the scenario's name and source hash, since its [policy] may have keys of a
+ * policy that this command does not load. Returns an exit code. */
+static int identify_scenario(const char *file, const char **name, const char **hash)
+{
+    g_autoptr(GPtrArray) arena = g_ptr_array_new_with_free_func(g_free), errors = sim_errors_new();
+    sim_request request = {.file = file, .need_keys = true};
+    request.groups = model_groups(&request.n_groups);
+    sim_layers *layers = sim_layers_read_only(&request, "scenario", arena, errors);
+    const sim_given_group *section = g_hash_table_lookup(layers->by_header, "scenario");
+    const sim_given *given = section ? g_hash_table_lookup(section->keys, "name") : NULL;
+    g_autofree char *own = sim_scenario_name_of(file, given ? given->value : "",
+                                                given ? given->file : NULL);
+    *name = g_intern_string(own);
+    *hash = g_intern_string(layers->source_hash);
+    sim_layers_free(layers);
+    return sim_cli_errors(errors);
+}
+
+/* For a run without a recorded source, as those of earlier releases are: does the scenario have all
+ * its values? */
+static bool has_values_of_run(const char *file, analysis_results *results, int64_t run_id)
+{
+    sim_policy_only_read();
+    g_autoptr(GPtrArray) ignored = sim_errors_new();
+    sim_plan *plan = sim_plan_new(&(sim_inputs){0}, file, NULL, NULL, ignored);
+    bool has = plan != NULL;
+    const GArray *keys = analysis_recorded_keys(results, run_id);
+    ANALYSIS_EACH_IN(const analysis_recorded_key, k, keys)
+        if (has && !k->of_one_run && !analysis_is_policy_key(k->key))
+            has = g_strcmp0(sim_plan_param(plan, k->key), k->value) == 0;
+    sim_plan_free(plan);
+    return has;
+}
+
+static int refuse_unrun_scenario(const char *typed, const char *path)
+{
+    return sim_cli_fail(SIM_EXIT_BAD, "%s: has no complete run in %s. Run it first with `mip6sim "
+                        "run %s`, or name another results file", typed, path, sim_cli_quote(typed));
+}
+
+static int find_scenario_results(const char *command, const char *typed, char **path)
+{
+    g_autofree char *file = g_strdup(typed);
+    sim_scenario_find(&file);
+    const char *name, *hash;
+    const int code = identify_scenario(file, &name, &hash);
+    if (code != SIM_EXIT_DONE)
+        return code;
+    *path = sim_default_results(name);
+    if (!g_file_test(*path, G_FILE_TEST_EXISTS))
+        return refuse_unrun_scenario(typed, *path);
+    GError *error = NULL;
+    g_autoptr(analysis_results) results = analysis_results_open(*path, &error);
+    if (!results)
+        return sim_cli_failure(NULL, error);
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
+        "SELECT source_sha256, run_id FROM (" ANALYSIS_LAST_SOURCES ") WHERE scenario = %s",
+        analysis_sql_text(name));
+    if (!analysis_row(results, s))
+        return refuse_unrun_scenario(typed, *path);
+    const char *last = analysis_column(s, 0);
+    if (last ? last == hash : has_values_of_run(file, results, sqlite3_column_int64(s, 1)))
+        return SIM_EXIT_DONE;
+    return sim_cli_fail(SIM_EXIT_BAD, "%s: %s changed since its last run. Run it again, or read "
+                        "the stored runs with `mip6sim %s %s`", typed, last ? "has" : "may have",
+                        command, sim_cli_quote(*path));
+}
+
+int sim_cli_results_argument(const char *command, char **rest, char **path)
+{
+    const char *typed = sim_cli_argument(command, "results file or scenario", rest);
+    if (!typed)
+        return SIM_EXIT_BAD;
+    if (sim_hint_is_scenario(typed))
+        return find_scenario_results(command, typed, path);
+    *path = g_strdup(typed);
+    return SIM_EXIT_DONE;
+}
