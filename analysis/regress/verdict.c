@@ -2,6 +2,7 @@
 
 #include "analysis/regress/verdict.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "analysis/accuracy/omitted.h"
@@ -90,10 +91,20 @@ static void add_findings(GPtrArray *verdicts, const analysis_regress *from, bool
         }
 }
 
-/* Count the metrics that are better or worse, and weigh them by rank. */
+/* Within a rank, worse outweighs better. Of one metric's changes, the largest is shown. */
+static bool outweighs(const analysis_move *a, const analysis_move *b)
+{
+    if (rank_of_metric(a->row) != rank_of_metric(b->row))
+        return rank_of_metric(a->row) < rank_of_metric(b->row);
+    if (a->verdict != b->verdict)
+        return a->verdict < b->verdict;
+    return a->row == b->row && fabs(a->pair.difference.mean) > fabs(b->pair.difference.mean);
+}
+
+/* Count the metrics that are better or worse, and find the one that decides. */
 static analysis_verdict_kind weigh_metrics(analysis_policy_verdict *v)
 {
-    bool better[RANKS + 1] = {false}, worse[RANKS + 1] = {false}, testable = false;
+    bool testable = false;
     ANALYSIS_EACH_IN(const analysis_finding, f, v->judged) {
         v->pairs += f->result->pairs;
         v->differing += f->result->differing;
@@ -101,13 +112,15 @@ static analysis_verdict_kind weigh_metrics(analysis_policy_verdict *v)
         ANALYSIS_EACH(const analysis_move, m, f->result->moves) {
             v->better += m->verdict > 0;
             v->worse += m->verdict < 0;
-            better[rank_of_metric(m->row)] |= m->verdict > 0;
-            worse[rank_of_metric(m->row)] |= m->verdict < 0;
+            if (m->verdict != 0 && rank_of_metric(m->row) < RANKS &&
+                (!v->deciding || outweighs(m, v->deciding))) {
+                v->deciding = m;
+                v->deciding_scenario = f->scenario;
+            }
         }
     }
-    for (int rank = 0; rank < RANKS; rank++)
-        if (worse[rank] || better[rank])
-            return worse[rank] ? ANALYSIS_VERDICT_WORSE : ANALYSIS_VERDICT_BETTER;
+    if (v->deciding)
+        return v->deciding->verdict < 0 ? ANALYSIS_VERDICT_WORSE : ANALYSIS_VERDICT_BETTER;
     return testable && v->differing > 0 ? ANALYSIS_VERDICT_NEUTRAL : ANALYSIS_VERDICT_UNJUDGED;
 }
 

@@ -36,6 +36,8 @@ typedef struct analysis_policy_verdict {
     guint changed, missing;         /* scenarios that show a change, or lack a baseline */
     guint pairs, differing;         /* judged runs, and those of them that differ */
     guint better, worse;            /* metrics of the judged scenarios */
+    const analysis_move *deciding;  /* the metric that makes it better or worse; may be NULL */
+    const char *deciding_scenario;
 } analysis_policy_verdict;
 
 /* Remove the metrics that verdicts do not need. Fewer tests are more powerful after Holm's
@@ -50,6 +52,8 @@ const char *analysis_verdict_words(analysis_verdict_kind kind);
 
 /* Append a line that names the policies that have changed, if any has. */
 void analysis_verdicts_changed_text(const GPtrArray *verdicts, GString *out);
+/* Append one line for each policy that has changed, and one for each other verdict. */
+void analysis_verdicts_brief_text(const GPtrArray *verdicts, GString *out);
 /* Append the policies by verdict, and then the evidence for each one that is not identical. */
 void analysis_verdicts_text(const GPtrArray *verdicts, const analysis_style *style, GString *out);
 /* Append an object with the members that analysis_regress_json gives `detected`, and with

@@ -36,9 +36,11 @@ void analysis_verdicts_changed_text(const GPtrArray *verdicts, GString *out)
     put_named_list(out, "", "changed", names);
 }
 
-static void put_verdict_summary(const GPtrArray *verdicts, GString *out)
+/* Append a line for each verdict from `first` on, with the policies that have it. */
+static void put_verdict_summary(const GPtrArray *verdicts, analysis_verdict_kind first,
+                                GString *out)
 {
-    for (analysis_verdict_kind kind = 0; kind < ANALYSIS_VERDICT_KINDS; kind++) {
+    for (analysis_verdict_kind kind = first; kind < ANALYSIS_VERDICT_KINDS; kind++) {
         g_autoptr(GPtrArray) names = g_ptr_array_new();
         ANALYSIS_EACH(const analysis_policy_verdict, v, verdicts)
             if (v->kind == kind)
@@ -150,7 +152,7 @@ static void put_skipped_scenarios(const analysis_policy_verdict *v, GString *out
 
 void analysis_verdicts_text(const GPtrArray *verdicts, const analysis_style *style, GString *out)
 {
-    put_verdict_summary(verdicts, out);
+    put_verdict_summary(verdicts, ANALYSIS_VERDICT_WORSE, out);
     for (analysis_verdict_kind kind = 0; kind < ANALYSIS_VERDICT_KINDS; kind++)
         ANALYSIS_EACH(const analysis_policy_verdict, v, verdicts) {
             if (v->kind != kind)
@@ -167,6 +169,45 @@ void analysis_verdicts_text(const GPtrArray *verdicts, const analysis_style *sty
                 put_verdict_heading(v, style, out);
             g_string_append(out, evidence->str);
         }
+}
+
+static void put_verdict_reason(const analysis_policy_verdict *v, GString *out)
+{
+    const analysis_move *m = v->deciding;
+    if (m) {
+        g_string_append_printf(out, "%s %s -> %s (%s)\n", m->words,
+                               analysis_value_text(m->row->unit, m->pair.a.mean),
+                               analysis_value_text(m->row->unit, m->pair.b.mean),
+                               v->deciding_scenario);
+        return;
+    }
+    ANALYSIS_EACH_IN(const analysis_finding, f, v->detected)
+        if (analysis_finding_is_change(f)) {
+            g_string_append_printf(out, "differs in %s", f->scenario);
+            break;
+        }
+    if (v->changed > 1)
+        g_string_append_printf(out, " and %u more", v->changed - 1);
+    g_string_append_c(out, '\n');
+}
+
+void analysis_verdicts_brief_text(const GPtrArray *verdicts, GString *out)
+{
+    int verdict_width = 0, policy_width = 0;
+    ANALYSIS_EACH(const analysis_policy_verdict, v, verdicts)
+        if (v->changed > 0) {
+            verdict_width = MAX(verdict_width, (int)strlen(analysis_verdict_words(v->kind)));
+            policy_width = MAX(policy_width, (int)strlen(v->policy));
+        }
+    for (analysis_verdict_kind kind = 0; kind < ANALYSIS_VERDICT_NO_BASELINE; kind++)
+        ANALYSIS_EACH(const analysis_policy_verdict, v, verdicts) {
+            if (v->kind != kind)
+                continue;
+            g_string_append_printf(out, "%-*s  %-*s  ", verdict_width, analysis_verdict_words(kind),
+                                   policy_width, v->policy);
+            put_verdict_reason(v, out);
+        }
+    put_verdict_summary(verdicts, ANALYSIS_VERDICT_NO_BASELINE, out);
 }
 
 static void put_json_verdict(const analysis_policy_verdict *v, GString *out)

@@ -3,7 +3,10 @@
 #include "sim/regress/bless.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
 
 #include "analysis/base/files.h"
 #include "analysis/base/output.h"
@@ -32,6 +35,7 @@ static void complete_baseline(const sim_regress_outcome *outcome, sim_regress_it
     const analysis_baseline *now = item->now, *fresh = item->calm ? item->replicated : now;
     analysis_baseline *whole = analysis_baseline_new(now->scenario, now->code_version, now->form);
     whole->window_s = now->window_s == 0 && item->old ? item->old->window_s : now->window_s;
+    whole->as_written = item->as_written;
     if (fresh)
         ANALYSIS_EACH(const analysis_baseline_policy, p, fresh->policies)
             analysis_baseline_copy(whole, p);
@@ -50,6 +54,7 @@ static char *text_of_behaviour(const analysis_baseline *b)
 {
     g_autoptr(analysis_baseline) copy = analysis_baseline_new(b->scenario, "", b->form);
     copy->window_s = b->window_s;
+    copy->as_written = b->as_written;
     ANALYSIS_EACH(const analysis_baseline_policy, p, b->policies)
         analysis_baseline_copy(copy, p);
     ANALYSIS_EACH(analysis_baseline_policy, p, copy->policies)
@@ -139,6 +144,8 @@ static void put_baseline_changes(GString *log, const sim_regress_outcome *outcom
                                    "~ appended to its name\n", item->name);
         else if (!item->old)
             g_string_append_printf(log, "  %s: its first baseline\n", item->name);
+        else if (item->has_other_form)
+            g_string_append_printf(log, "  %s: its first baseline as it is written\n", item->name);
         else if (outcome->form != SIM_REGRESS_QUICK)
             put_scenario_changes(log, item->compared);
     }
@@ -227,7 +234,25 @@ static void remove_parts(const sim_regress_outcome *outcome)
         analysis_remove_part(((sim_regress_item *)g_ptr_array_index(outcome->items, i))->path);
 }
 
-int sim_bless_write(const sim_regress_outcome *outcome, const char *reason)
+/* Append a line with the policies, length and replications that were recorded of a scenario. */
+static void put_recorded_form(GString *out, const sim_regress_item *item)
+{
+    guint fewest = G_MAXUINT, most = 0;
+    g_string_append_printf(out, "Recorded %s", item->name);
+    ANALYSIS_EACH(const sim_regress_case, c, item->cases) {
+        const guint runs = analysis_baseline_find(item->now, c->label)->runs->len;
+        g_string_append_printf(out, "%s%s", most > 0 ? ", " : ": ", c->label);
+        fewest = MIN(fewest, runs);
+        most = MAX(most, runs);
+    }
+    g_autofree char *duration = sim_regress_duration_text(item);
+    g_string_append_printf(out, "; %s; ", duration);
+    if (fewest < most)
+        g_string_append_printf(out, "%u to ", fewest);
+    g_string_append_printf(out, "%u replication%s\n", most, most == 1 ? "" : "s");
+}
+
+static int write_changed_baselines(const sim_regress_outcome *outcome, const char *reason)
 {
     g_autoptr(GPtrArray) changed = changed_of(outcome);
     remove_parts(outcome);
@@ -236,8 +261,6 @@ int sim_bless_write(const sim_regress_outcome *outcome, const char *reason)
     if (changed->len == 0)
         return sim_cli_print("Nothing changed: the baselines stay as they are.\n");
     g_autofree char *entry = log_entry_of(outcome, reason, changed);
-    if (g_mkdir_with_parents(outcome->folder, 0777) != 0)
-        return sim_cli_fail(SIM_EXIT_CANNOT, "%s: %s", outcome->folder, g_strerror(errno));
     g_autofree char *path = g_build_filename(outcome->folder, "LOG", NULL);
     g_autofree char *log = log_with(path, entry);
     if (!log)
@@ -247,7 +270,28 @@ int sim_bless_write(const sim_regress_outcome *outcome, const char *reason)
     remove_parts(outcome);
     if (error)
         return sim_cli_failure(NULL, error);
-    g_autofree char *told = g_strdup_printf("%sWritten: %u baseline%s in %s\n", entry, changed->len,
-                                            changed->len == 1 ? "" : "s", outcome->folder);
-    return sim_cli_print(told);
+    g_autoptr(GString) told = g_string_new(entry);
+    ANALYSIS_EACH(const sim_regress_item, item, changed)
+        if (outcome->form != SIM_REGRESS_QUICK)
+            put_recorded_form(told, item);
+    g_string_append_printf(told, "Written: %u baseline%s in %s\n", changed->len,
+                           changed->len == 1 ? "" : "s", outcome->folder);
+    return sim_cli_print(told->str);
+}
+
+int sim_bless_write(const sim_regress_outcome *outcome, const char *reason)
+{
+    const int folder = g_mkdir_with_parents(outcome->folder, 0777) == 0
+        ? open(outcome->folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+    if (folder < 0)
+        return sim_cli_fail(SIM_EXIT_CANNOT, "%s: %s", outcome->folder, g_strerror(errno));
+    /* A file system without locks is still usable, by one command at a time. */
+    while (flock(folder, LOCK_EX) != 0 && errno == EINTR)
+        continue;
+    /* Another `bless` may have written baselines during the runs. */
+    int code = sim_regress_read_baselines(outcome);
+    if (code == SIM_EXIT_DONE)
+        code = write_changed_baselines(outcome, reason);
+    close(folder);
+    return code;
 }

@@ -4,6 +4,6 @@
 
 #include "sim/regress/session.h"
 
-/* Write the baselines that have changed, remove the stale ones, and print the log's new entry.
- * Returns an exit code; errors are printed. */
+/* Write the baselines that have changed, and print the log's new entry. Simultaneous commands take
+ * turns. Returns an exit code; errors are printed. */
 int sim_bless_write(const sim_regress_outcome *outcome, const char *reason);

@@ -8,6 +8,7 @@
 #include "sim/common/code_version.h"
 #include "sim/common/say.h"
 #include "sim/regress/calls.h"
+#include "sim/regress/missing.h"
 #include "sim/regress/step.h"
 #include "sim/regress/suite.h"
 
@@ -61,7 +62,8 @@ static int read_regress_set(sim_regress_outcome *outcome)
 {
     const sim_regress_options *o = outcome->options;
     sim_regress_choice choice = {.form = outcome->form, .scenarios = o->rest,
-                                 .policies = o->policies};
+                                 .policies = o->policies, .baselines = outcome->folder,
+                                 .as_blessed = outcome->purpose == SIM_FOR_REGRESS};
     if (!sim_jobs_of(o->jobs, (int)g_get_num_processors(), &outcome->jobs) ||
         !sim_cli_number("--replications", o->replications, SIM_REGRESS_MOST_REPLICATIONS,
                         &choice.at_most))
@@ -80,8 +82,7 @@ static int read_baseline(const sim_regress_outcome *outcome, sim_regress_item *i
 {
     GError *error = NULL;
     const char *form = form_names[outcome->form];
-    g_autofree char *name = g_strconcat(item->name, ".txt", NULL);
-    item->path = g_build_filename(outcome->folder, name, NULL);
+    analysis_baseline_free(item->old);
     item->old = analysis_baseline_read(item->path, &error);
     item->is_unreadable = outcome->purpose == SIM_FOR_BLESS &&
                           g_error_matches(error, ANALYSIS_ERROR, ANALYSIS_ERROR_BAD);
@@ -121,14 +122,18 @@ static void name_unused_entries(sim_regress_outcome *outcome, const sim_regress_
     }
 }
 
-/* This is done before the first run, so that errors come early. */
-static int read_baselines(sim_regress_outcome *outcome)
+int sim_regress_read_baselines(const sim_regress_outcome *outcome)
 {
     int code = SIM_EXIT_DONE;
     ANALYSIS_EACH(sim_regress_item, item, outcome->items) {
         int one = read_baseline(outcome, item);
         code = MAX(code, one);
     }
+    return code;
+}
+
+static void name_unused_baselines(sim_regress_outcome *outcome)
+{
     g_autoptr(GPtrArray) paths = sim_cli_files(outcome->folder, "", ".txt");
     ANALYSIS_EACH(const char, path, paths)
         if (!outcome->options->rest && is_unused_baseline(outcome, path))
@@ -137,62 +142,18 @@ static int read_baselines(sim_regress_outcome *outcome)
     ANALYSIS_EACH(const sim_regress_item, item, outcome->items)
         if (outcome->purpose == SIM_FOR_BLESS && !outcome->options->policies)
             name_unused_entries(outcome, item);
-    return code;
 }
 
-static const analysis_baseline_policy *old_entry_of(const sim_regress_item *item, const char *label)
+static void note_other_forms(const sim_regress_outcome *outcome, GPtrArray *notes)
 {
-    return item->old ? analysis_baseline_find(item->old, label) : NULL;
-}
-
-/* Has the policy a baseline in any scenario, or with only_calm in a calm one? */
-static bool policy_is_blessed(const sim_regress_outcome *outcome, const char *label, bool only_calm)
-{
-    ANALYSIS_EACH(const sim_regress_item, item, outcome->items)
-        if ((item->calm || !only_calm) && old_entry_of(item, label))
-            return true;
-    return false;
-}
-
-static bool baseline_has_any_case(const sim_regress_item *item)
-{
-    ANALYSIS_EACH(const sim_regress_case, c, item->cases)
-        if (analysis_baseline_find(item->old, c->label))
-            return true;
-    return false;
-}
-
-/* A shipped scenario may gain a policy in a new release. That must not fail the test of a user's
- * scenario that includes it, so such a policy runs only once `bless` has given it a baseline. */
-static void leave_out_new_inherited_policies(sim_regress_item *item, GPtrArray *notes)
-{
-    if (!item->inherits_policies || !item->old || !baseline_has_any_case(item))
-        return;
-    for (guint i = item->cases->len; i-- > 0;) {
-        const sim_regress_case *c = g_ptr_array_index(item->cases, i);
-        if (analysis_baseline_find(item->old, c->label))
+    ANALYSIS_EACH(const sim_regress_item, item, outcome->items) {
+        if (!item->has_other_form || item->cases->len == 0)
             continue;
+        g_autofree char *duration = sim_regress_duration_text(item);
         g_ptr_array_add(notes, g_strdup_printf(
-            "%s: an included file lists %s, which was left out because it has no baseline; "
-            "`mip6sim bless` adds it", item->name, c->label));
-        g_ptr_array_remove_index(item->cases, i);
+            "%s was tested as it was blessed, for %s under these policies; `mip6sim bless` now "
+            "records it as it is written", item->name, duration));
     }
-}
-
-/* The quick suite may gain a calm scenario in a new release, which must not fail the test of an
- * unchanged policy either. */
-static void leave_out_new_calm_scenario(const sim_regress_outcome *outcome, sim_regress_item *item,
-                                        GPtrArray *notes)
-{
-    guint before = item->cases->len;
-    for (guint i = before; item->calm && i-- > 0;) {
-        const sim_regress_case *c = g_ptr_array_index(item->cases, i);
-        if (!old_entry_of(item, c->label) && policy_is_blessed(outcome, c->label, true))
-            g_ptr_array_remove_index(item->cases, i);
-    }
-    if (item->cases->len < before)
-        g_ptr_array_add(notes, g_strdup_printf("%s was left out where it has no baseline; `mip6sim "
-                                               "bless --quick` adds it", item->name));
 }
 
 /* ---- the first step ------------------------------------------------------------------------- */
@@ -227,7 +188,7 @@ static GArray *trial_parts(const sim_regress_outcome *outcome)
 static int64_t all_replications(const sim_regress_outcome *outcome, const sim_regress_item *item,
                                 const sim_regress_case *c)
 {
-    const analysis_baseline_policy *old = old_entry_of(item, c->label);
+    const analysis_baseline_policy *old = sim_regress_old_entry(item, c->label);
     return outcome->purpose == SIM_FOR_BLESS && old ? MAX(item->replications, old->runs->len)
                                                     : item->replications;
 }
@@ -243,8 +204,7 @@ static int make_first_runs(sim_regress_outcome *outcome)
             sim_step_part part = {item, c, item->calm ? 1 : all_replications(outcome, item, c),
                                   item->now};
             bool may_skip = outcome->form == SIM_REGRESS_QUICK && sim_regress_is_from_file(c);
-            bool was_skipped = may_skip && !item->calm && !old_entry_of(item, c->label) &&
-                               policy_is_blessed(outcome, c->label, false);
+            bool was_skipped = sim_missing_was_skipped(outcome, item, c);
             if (c->plan)
                 g_array_append_val(was_skipped ? failed_before : parts, part);
             if (may_skip)
@@ -289,6 +249,9 @@ static int compare_first_runs(sim_regress_outcome *outcome)
         ANALYSIS_EACH(const sim_regress_case, c, item->cases)
             if (c->skipped)
                 analysis_regress_skip_policy(compared, c->label, c->skipped);
+        ANALYSIS_EACH(const sim_regress_case, c, item->unblessed)
+            analysis_regress_add_unblessed(compared, c->label,
+                                           item->calm ? 1 : (guint)item->replications);
         item->compared = g_ptr_array_index(compared->scenarios, compared->scenarios->len - 1);
     }
     analysis_regress_judge(compared);
@@ -312,15 +275,14 @@ int sim_regress_run(sim_regress_purpose purpose, const sim_regress_options *o,
     if (code == SIM_EXIT_DONE)
         code = read_regress_set(outcome);
     if (code == SIM_EXIT_DONE)
-        code = read_baselines(outcome);
+        code = sim_regress_read_baselines(outcome);
     if (code != SIM_EXIT_DONE)
         return code;
+    name_unused_baselines(outcome);
     g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func(g_free);
-    ANALYSIS_EACH(sim_regress_item, item, outcome->items) {
-        if (purpose == SIM_FOR_REGRESS && outcome->form == SIM_REGRESS_QUICK)
-            leave_out_new_calm_scenario(outcome, item, notes);
-        else if (purpose == SIM_FOR_REGRESS)
-            leave_out_new_inherited_policies(item, notes);
+    if (purpose == SIM_FOR_REGRESS) {
+        sim_missing_set_aside(outcome, notes);
+        note_other_forms(outcome, notes);
     }
     code = make_first_runs(outcome);
     if (code == SIM_EXIT_DONE)
@@ -352,7 +314,7 @@ static bool configuration_has_changed(const sim_regress_item *item, const char *
 static int64_t replications_needed(const sim_regress_outcome *outcome, const sim_regress_item *item,
                                    const sim_regress_case *c)
 {
-    const analysis_baseline_policy *old = old_entry_of(item, c->label);
+    const analysis_baseline_policy *old = sim_regress_old_entry(item, c->label);
     int64_t stored = old ? old->runs->len : 0;
     bool changed = policy_has_changed(outcome, c->label);
     if (c->skipped)

@@ -43,4 +43,7 @@ int sim_regress_run(sim_regress_purpose purpose, const sim_regress_options *opti
 /* The second step of the quick suite, which completes the verdicts. It does nothing for other
  * forms. Returns an exit code; errors are printed. */
 int sim_regress_replicate(sim_regress_outcome *outcome);
+/* Read the baseline of each item, in place of the one that it has. Returns an exit code; errors are
+ * printed. */
+int sim_regress_read_baselines(const sim_regress_outcome *outcome);
 void sim_regress_outcome_clear(sim_regress_outcome *outcome);

@@ -36,10 +36,23 @@ static void regress_item_free(gpointer p)
     g_free(item->skipped);
     g_free(item->path);
     g_ptr_array_free(item->cases, TRUE);
+    g_ptr_array_free(item->unblessed, TRUE);
     analysis_baseline_free(item->old);
     analysis_baseline_free(item->now);
     analysis_baseline_free(item->replicated);
     g_free(item);
+}
+
+static sim_regress_item *regress_item_new(const sim_regress_choice *choice, const char *name)
+{
+    sim_regress_item *item = g_new0(sim_regress_item, 1);
+    item->name = sim_safe_name(name);
+    g_autofree char *file = g_strconcat(item->name, ".txt", NULL);
+    item->path = choice->baselines ? g_build_filename(choice->baselines, file, NULL) : NULL;
+    item->cases = g_ptr_array_new_with_free_func(regress_case_free);
+    item->unblessed = g_ptr_array_new_with_free_func(regress_case_free);
+    item->replications = 1;
+    return item;
 }
 
 const sim_regress_case *sim_regress_case_of(const sim_regress_item *item, const char *label)
@@ -55,6 +68,18 @@ bool sim_regress_is_from_file(const sim_regress_case *c)
     if (!c->plan)
         return c->skipped != NULL;
     return sim_config_section(c->plan->config, "policy")->variant->file != NULL;
+}
+
+const analysis_baseline_policy *sim_regress_old_entry(const sim_regress_item *item,
+                                                      const char *label)
+{
+    return item->old ? analysis_baseline_find(item->old, label) : NULL;
+}
+
+char *sim_regress_duration_text(const sim_regress_item *item)
+{
+    const sim_regress_case *c = g_ptr_array_index(item->cases, 0);
+    return sim_section_text(sim_config_section(c->plan->config, "scenario"), "duration");
 }
 
 /* ---- the settings of the runs --------------------------------------------------------------- */
@@ -86,15 +111,15 @@ static void add_short_time(const sim_regress *r, const model_scenario_config *s,
 }
 
 static GArray *item_overrides_of(const sim_regress *r, const sim_config *config,
-                                 sim_regress_form form, bool may_shorten)
+                                 sim_regress_form form, bool as_written, bool may_shorten)
 {
     static const char *const recorded[][2] = {
         {"events", "off"}, {"histograms", "off"}, {"per-mobile-node", "off"}, {"sample", "10 s"}};
     GArray *list = sim_overrides_new();
-    if (form == SIM_REGRESS_SHORT && may_shorten)
+    if (form == SIM_REGRESS_SHORT && may_shorten && !as_written)
         add_short_time(r, sim_config_section(config, "scenario")->base, list);
     if (form == SIM_REGRESS_SHORT)
-        sim_overrides_extend(list, r->overrides);
+        sim_overrides_extend(list, as_written ? r->own_overrides : r->overrides);
     for (size_t i = 0; i < G_N_ELEMENTS(recorded); i++)
         add_item_override(list, "record", recorded[i][0], recorded[i][1]);
     /* Storing these two tables would take about as long as the runs of the quick suite. */
@@ -179,6 +204,17 @@ static void add_listed_policy(const set_reader *s, const char *policy)
         sim_plan_free(plan);
 }
 
+/* The scenario's own policy replaces a listed one with the same label, since a policy from a file
+ * may have the name of a built-in one. */
+static void add_own_policy(const set_reader *s)
+{
+    sim_plan *plan = plan_under(s, NULL, s->errors);
+    if (!plan)
+        return;
+    g_ptr_array_remove(s->item->cases, (gpointer)sim_regress_case_of(s->item, plan->policy));
+    add_regress_case(s, NULL, plan->policy, plan);
+}
+
 /* The quick suite was not written for the user's policy, so a conflict of settings is no error. */
 static void add_users_policy(const set_reader *s, const char *policy, const char *label)
 {
@@ -210,7 +246,7 @@ static void add_item_cases(const set_reader *s, const sim_regress *r)
         return;
     }
     if (s->uses_own_policy) {
-        add_listed_policy(s, NULL);
+        add_own_policy(s);
         return;
     }
     g_autoptr(GPtrArray) listed = listed_policies(r, s->item->file);
@@ -219,6 +255,10 @@ static void add_item_cases(const set_reader *s, const sim_regress *r)
         /* The list of all built-in policies consists of labels, so it is filtered without plans. */
         if (s->errors->len == before && (r->policies || is_wanted_label(s, policy)))
             add_listed_policy(s, policy);
+    ANALYSIS_EACH(sim_regress_case, c, s->item->cases)
+        c->is_inherited = r->inherits_policies;
+    if (s->errors->len == before && s->item->as_written && (!r->policies || r->inherits_policies))
+        add_own_policy(s);
     for (guint i = 0; named && named[i]; i++)
         if (sim_scenario_is_file(named[i]))
             add_users_policy(s, named[i], g_ptr_array_index(s->labels, i));
@@ -241,8 +281,9 @@ static bool try_item_cases(set_reader s, const sim_regress *r, const GArray *ove
  * as a sample of sessions does, it runs under its own policy. */
 static void add_valid_cases(set_reader s, const sim_regress *r, const sim_config *config)
 {
-    g_autoptr(GArray) shortened = item_overrides_of(r, config, s.choice->form, true);
-    g_autoptr(GArray) whole = item_overrides_of(r, config, s.choice->form, false);
+    const bool as_written = s.item->as_written;
+    g_autoptr(GArray) shortened = item_overrides_of(r, config, s.choice->form, as_written, true);
+    g_autoptr(GArray) whole = item_overrides_of(r, config, s.choice->form, as_written, false);
     if (try_item_cases(s, r, shortened) || try_item_cases(s, r, whole))
         return;
     s.uses_own_policy = !r->policies && s.choice->form != SIM_REGRESS_QUICK;
@@ -250,6 +291,35 @@ static void add_valid_cases(set_reader s, const sim_regress *r, const sim_config
         return;
     s.overrides = whole;
     add_item_cases(&s, r);
+}
+
+/* Would the item make other runs if `as_written` had the other value? */
+static bool forms_differ(set_reader s, const sim_regress *r, const sim_config *config)
+{
+    const sim_regress_item *item = s.item;
+    g_autoptr(GPtrArray) conflicts = sim_errors_new();
+    g_autoptr(GPtrArray) cases = g_ptr_array_new_with_free_func(regress_case_free);
+    s.errors = conflicts;
+    s.item = &(sim_regress_item){.file = item->file, .cases = cases,
+                                 .as_written = !item->as_written};
+    add_valid_cases(s, r, config);
+    ANALYSIS_EACH(const sim_regress_case, c, cases) {
+        const sim_regress_case *same = sim_regress_case_of(item, c->label);
+        if (!same || strcmp(same->plan->hash, c->plan->hash) != 0)
+            return true;
+    }
+    return cases->len != item->cases->len;
+}
+
+static void add_cases_in_form(set_reader s, const sim_regress *r, const sim_config *config)
+{
+    const bool is_quick = s.choice->form == SIM_REGRESS_QUICK;
+    const bool is_users = !is_quick && !sim_scenario_is_shipped(s.item->file);
+    g_autoptr(analysis_baseline) old =
+        !is_quick && s.item->path ? analysis_baseline_read(s.item->path, NULL) : NULL;
+    s.item->as_written = old && s.choice->as_blessed ? old->as_written : is_users;
+    add_valid_cases(s, r, config);
+    s.item->has_other_form = is_users && old && !old->as_written && forms_differ(s, r, config);
 }
 
 /* The labels of the policies that the user has named, found by reading `file` under each. */
@@ -306,16 +376,13 @@ static void add_regress_item(set_reader s, GPtrArray *items, const char *file)
     g_autofree char *name = sim_scenario_name(config);
     const char *missing = r->optional ? sim_scenario_missing_file(config) : NULL;
     int64_t most = s.choice->at_most > 0 ? s.choice->at_most : G_MAXINT64;
-    s.item = g_new0(sim_regress_item, 1);
-    *s.item = (sim_regress_item){
-        .file = g_strdup(file), .name = sim_safe_name(name),
-        .skipped = missing ? g_strdup_printf("there is no file %s", missing) : NULL,
-        .cases = g_ptr_array_new_with_free_func(regress_case_free),
-        .inherits_policies = r->inherits_policies,
-        .replications = MIN(r->replications ? r->replications : REPLICATIONS, most),
-        .calm = s.choice->form == SIM_REGRESS_QUICK && sim_suite_is_calm(file)};
+    s.item = regress_item_new(s.choice, name);
+    s.item->file = g_strdup(file);
+    s.item->skipped = missing ? g_strdup_printf("there is no file %s", missing) : NULL;
+    s.item->replications = MIN(r->replications ? r->replications : REPLICATIONS, most);
+    s.item->calm = s.choice->form == SIM_REGRESS_QUICK && sim_suite_is_calm(file);
     if (is_new_scenario_name(items, s.item, s.errors) && !missing)
-        add_valid_cases(s, r, config);
+        add_cases_in_form(s, r, config);
     g_ptr_array_add(items, s.item);
 }
 
@@ -327,9 +394,7 @@ static void add_call_tests(const set_reader *s, GPtrArray *items)
     for (size_t i = 0; (name = sim_calls_name_at(i)) != NULL; i++) {
         if (named && !g_strv_contains(named, name))
             continue;
-        sim_regress_item *item = g_new0(sim_regress_item, 1);
-        *item = (sim_regress_item){.name = g_strdup(name), .replications = 1,
-                                   .cases = g_ptr_array_new_with_free_func(regress_case_free)};
+        sim_regress_item *item = regress_item_new(s->choice, name);
         ANALYSIS_EACH(const char, label, built_in) {
             if (!is_wanted_label(s, label) || !sim_calls_suit(label))
                 continue;

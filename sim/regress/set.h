@@ -18,6 +18,7 @@ typedef struct sim_regress_case {
     sim_plan *plan;             /* NULL in a call test, or if the settings do not suit the policy */
     char *skipped;              /* why a policy from a file cannot run the scenario; or NULL */
     char **options;             /* the options of `mip6sim run` that repeat these runs */
+    bool is_inherited;          /* it runs only because an included file lists the policy */
 } sim_regress_case;
 
 /* A scenario or a call test (calls.h) to run. */
@@ -26,7 +27,11 @@ typedef struct sim_regress_item {
     char *name;                 /* of the baseline, fit for a file name */
     char *skipped;              /* why the scenario is not run; may be NULL */
     GPtrArray *cases;           /* sim_regress_case */
-    bool inherits_policies;     /* an included file lists them */
+    GPtrArray *unblessed;       /* sim_regress_case: not run, because they have no baseline */
+    /* A user's scenario runs at its own length, and also under its own policy. Releases up to 1.1.0
+     * treated it like a shipped one, and `regress` still does so for their baselines. */
+    bool as_written;
+    bool has_other_form;        /* the baseline is of other runs than `bless` would make now */
     int64_t replications;
     bool calm;                  /* it is one of the quick suite's scenarios for verdicts */
     char *path;                 /* of the baseline */
@@ -45,6 +50,8 @@ typedef struct sim_regress_choice {
      * that list it, and a policy from a file runs all. */
     char **policies;
     int64_t at_most;            /* largest number of replications; 0: no limit */
+    const char *baselines;      /* their folder; may be NULL */
+    bool as_blessed;            /* run each scenario in the form that its baseline has */
 } sim_regress_choice;
 
 /* Returns the sim_regress_item of each scenario; g_ptr_array_unref. Errors are appended. */
@@ -53,3 +60,8 @@ GPtrArray *sim_regress_items(const sim_regress_choice *choice, GPtrArray *errors
 const sim_regress_case *sim_regress_case_of(const sim_regress_item *item, const char *label);
 /* Is the policy of this case a program or a shared object? */
 bool sim_regress_is_from_file(const sim_regress_case *c);
+/* The baseline's entry for a policy; NULL: there is none. */
+const analysis_baseline_policy *sim_regress_old_entry(const sim_regress_item *item,
+                                                      const char *label);
+/* The length of the runs of a scenario that has cases: "180 s". g_free. */
+char *sim_regress_duration_text(const sim_regress_item *item);

@@ -64,6 +64,11 @@ bool sim_suite_is_calm(const char *file)
     return g_str_has_suffix(folder, "/calm");
 }
 
+bool sim_suite_may_be_new(const char *file)
+{
+    return sim_suite_is_calm(file) || g_str_has_suffix(file, "/awkward/updates.ini");
+}
+
 static void add_new_label(GPtrArray *labels, const char *label)
 {
     if (!g_ptr_array_find_with_equal_func(labels, label, g_str_equal, NULL))

@@ -22,6 +22,9 @@ typedef struct sim_regress {
     int64_t replications;       /* 0: not given */
     bool optional;              /* leave the scenario out if a file that it needs is missing */
     GArray *overrides;          /* sim_override, for the short form; strings belong to the arena */
+    /* Those of the overrides that apply to a user's scenario: none from a shipped file, and none of
+     * a key that an including file sets. */
+    GArray *own_overrides;
     GPtrArray *arena;
     sim_load *load;             /* see sim_request */
 } sim_regress;

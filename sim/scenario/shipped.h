@@ -19,6 +19,8 @@ GPtrArray *sim_scenarios_in(const char *folder);
 char *sim_scenario_in(const char *folder, const char *name, bool subfolders);
 /* The path of `quickstart` or `scenarios/quickstart.ini`, or NULL. Free with g_free. */
 char *sim_scenario_shipped(const char *name);
+/* Does this file come with mip6sim? A copy of such a file does not. */
+bool sim_scenario_is_shipped(const char *file);
 /* A hint for a scenario `name` that is not at `path`: "; did you mean `upf`?" if one beside that
  * path, in the folder `own` (may be NULL) or among those of mip6sim has a similar name; otherwise
  * the command that lists the latter. */

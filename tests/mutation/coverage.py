@@ -51,11 +51,10 @@ def main(build):
     program = instrument(build, folder, objects)
     for counters in glob.glob(f'{folder}/*.gcda'):
         os.remove(counters)
-    # Without baselines, no policy counts as changed, so only the runs that detect changes are made.
-    run = subprocess.run([program, 'regress', '--quick', '--baseline', f'{folder}/none'],
-                         stdout=subprocess.DEVNULL)
-    if run.returncode not in (0, 1):
-        sys.exit('the quick suite has failed')
+    # If no policy has changed, only the runs that detect changes are made.
+    run = subprocess.run([program, 'regress', '--quick'], stdout=subprocess.DEVNULL)
+    if run.returncode != 0:
+        sys.exit('`regress --quick` must report that all is identical')
     rows = {}
     for path, object_file in objects.items():
         listing = annotated(path, object_file)

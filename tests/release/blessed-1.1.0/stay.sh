@@ -1,0 +1,2 @@
+#!/bin/sh
+while read -r question; do echo stay; done
