@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <unistd.h>
 
+#include "analysis/base/nohup.h"
 #include "sim/scenario/shipped.h"
 
 /* Where the previous build belongs, whether or not it exists; may be NULL. g_free. */
@@ -41,6 +42,7 @@ char *sim_previous_build_or_make(void)
     if (!top)
         return kept;
     g_autoptr(GSubprocessLauncher) launcher = g_subprocess_launcher_new(G_SUBPROCESS_FLAGS_NONE);
+    g_subprocess_launcher_set_child_setup(launcher, analysis_nohup_setup(), NULL, NULL);
     g_subprocess_launcher_set_cwd(launcher, top);
     g_subprocess_launcher_setenv(launcher, "MIP6SIM_PREVIOUS", path, TRUE);
     g_subprocess_launcher_take_stdout_fd(launcher, dup(STDERR_FILENO));
