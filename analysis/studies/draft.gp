@@ -1,24 +1,39 @@
 # The figure of draft.sh: loss against load, with 95 % confidence intervals. draft.sql writes the file `curves`.
 # SPDX-License-Identifier: GPL-3.0-or-later
-set terminal svg size 720,360 dynamic noenhanced font 'sans-serif,13' background '#ffffff'
+set terminal svg size 840,380 dynamic noenhanced font 'sans-serif,13' background '#ffffff'
 set output 'draft.svg'
 set border 3
-set xlabel 'load, %'
-set ylabel 'loss, %'
+set xlabel 'load, %' offset 0, 0.7
+set ylabel 'loss, %' offset 1.5, 0
 set xrange [57:113]
 set yrange [0.1:100]
 set logscale y
 set xtics 10 nomirror out
 set ytics nomirror out
 set grid ytics linetype 1 linecolor '#e0e0e0'
-set key outside right top Left reverse
+set key Left reverse samplen 2
 set errorbars 0.5
 set xtics offset 0, 0.3
 
 # The rank is that of table `variant` in draft.sql.
 of(rank) = sprintf("< awk '$1 == %d' curves", rank)
-plot of(4) using 2:3:4:5 with yerrorlines lw 1.5 pt 8 lc '#d55e00' title 'timer reading, no DAD', \
-     of(1) using 2:3:4:5 with yerrorlines lw 2.5 pt 7 lc '#555555' title 'static DHAAD', \
-     of(6) using 2:3:4:5 with yerrorlines lw 1.5 pt 5 lc '#e69f00' title 'hybrid:safe', \
-     of(5) using 2:3:4:5 with yerrorlines lw 1.5 pt 9 lc '#0072b2' title 'update reading, no DAD', \
-     of(7) using 2:3:4:5 with yerrorlines lw 1.5 pt 13 lc '#009e73' title 'hybrid:tuned'
+curve = 'using 2:3:4:5 with yerrorlines linewidth 1.5 pointsize 0.8'
+static = "pt 7 lc '#555555' title 'static DHAAD'"
+timer = "pt 5 lc '#d55e00' title 'timer reading'"
+update = "pt 9 lc '#0072b2' title 'update reading'"
+
+set multiplot layout 1,3 margins 0.08, 0.99, 0.32, 0.89 spacing 0.03
+set key at graph 0, screen 0.17 left top
+set title 'the draft, without DAD' offset 0, -0.5
+plot of(1) @curve @static, of(4) @curve @timer, of(5) @curve @update
+
+unset ylabel
+set format y ''
+set title 'repaired (hybrid:safe)'
+plot of(1) @curve @static, of(6) @curve @timer, of(7) @curve @update
+
+set title 'alternatives'
+plot of(1) @curve @static, \
+     of(9) @curve pt 11 lc '#cc79a7' title 'assign:round-robin', \
+     of(8) @curve pt 13 lc '#009e73' title 'hybrid:tuned'
+unset multiplot

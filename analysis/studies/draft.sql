@@ -1,7 +1,7 @@
 -- The tables of draft.sh, in Markdown, and the data of draft.gp, in the file `curves`.
 -- SPDX-License-Identifier: GPL-3.0-or-later
 
-CREATE TABLE variant(rank INTEGER, reading TEXT, policy TEXT, name TEXT);
+CREATE TABLE variant(rank INTEGER, form TEXT, policy TEXT, name TEXT);
 INSERT INTO variant VALUES
     (1, 'repaired', 'static-dhaad', 'static DHAAD'),
     (2, 'timer-dad', 'hybrid:literal', 'timer reading'),
@@ -9,7 +9,9 @@ INSERT INTO variant VALUES
     (4, 'timer', 'hybrid:literal', 'timer reading, no DAD'),
     (5, 'update', 'hybrid:literal', 'update reading, no DAD'),
     (6, 'repaired', 'hybrid:safe', '`hybrid:safe`'),
-    (7, 'repaired', 'hybrid:tuned', '`hybrid:tuned`');
+    (7, 'repaired-update', 'hybrid:safe', '`hybrid:safe`, update reading'),
+    (8, 'repaired', 'hybrid:tuned', '`hybrid:tuned`'),
+    (9, 'round-robin', 'assign:round-robin', '`assign:round-robin`');
 
 -- `factor` converts a metric to the unit of its heading.
 CREATE TABLE shown(place INTEGER, metric TEXT, heading TEXT, factor REAL, format TEXT);
@@ -20,12 +22,14 @@ INSERT INTO shown VALUES
     (4, 'moves_per_mn_hour', 'reassignments per node-hour', 1, '%.1f'),
     (5, 'signalling_bytes_per_mn_hour', 'signalling, kB per node-hour', 0.001, '%.0f');
 
-CREATE VIEW result AS
-    SELECT trial.rowid AS tried, network, load, rank, name, place, metric,
+CREATE VIEW measured AS
+    SELECT trial.rowid AS tried, network, load, form, policy, place, metric,
            mean * factor AS mean, low * factor AS low, high * factor AS high,
-           iif(mean IS NULL, 'n/a', printf(format, mean * factor))
-               || CASE verdict WHEN 'better' THEN ' ✓' WHEN 'worse' THEN ' ✗' ELSE '' END AS text
-    FROM trial JOIN cell USING (trial) JOIN variant USING (reading, policy) JOIN shown USING (metric);
+           iif(mean IS NULL, 'n/a', printf(format, mean * factor)) AS number,
+           CASE verdict WHEN 'better' THEN ' ✓' WHEN 'worse' THEN ' ✗' ELSE '' END AS mark
+    FROM trial JOIN cell USING (trial) JOIN shown USING (metric);
+
+CREATE VIEW result AS SELECT *, number || mark AS text FROM measured JOIN variant USING (form, policy);
 
 SELECT '| load | algorithm | ' || group_concat(heading, ' | ') || ' |' FROM shown;
 SELECT '|---:|---|' || group_concat('---:|', '') FROM shown;
@@ -44,16 +48,29 @@ SELECT '|---|' || group_concat('---:|', '') FROM curve WHERE rank = 1;
 SELECT '| ' || name || ' | ' || group_concat(text, ' | ') || ' |' FROM curve GROUP BY rank ORDER BY rank;
 
 CREATE VIEW varied AS SELECT * FROM result
-    WHERE metric = 'loss_ratio' AND load IN (80, 100) AND rank IN (1, 5, 6, 7) ORDER BY rank;
+    WHERE metric = 'loss_ratio' AND load IN (80, 100) AND rank IN (1, 5, 6, 7, 8) ORDER BY rank;
 
 .print
 .print 'Loss in percent, by network, at 80 / 100 % load:'
 .print
 SELECT '| network | ' || group_concat(name, ' | ') || ' |' FROM varied WHERE network = 'unchanged' AND load = 80;
-.print '|---|---:|---:|---:|---:|'
+.print '|---|---:|---:|---:|---:|---:|'
 SELECT '| ' || network || ' | ' || group_concat(text, ' | ') || ' |'
 FROM (SELECT network, a.tried, a.text || ' / ' || b.text AS text
       FROM varied a JOIN varied b USING (network, rank) WHERE a.load = 80 AND b.load = 100 ORDER BY network, rank)
+GROUP BY network ORDER BY min(tried);
+
+.print
+.print 'Loss in percent, with and without the count branch of `hybrid:safe`:'
+.print
+.print '| network | load | static DHAAD | queue branch alone | both branches | `fair` |'
+.print '|---|---:|---:|---:|---:|---:|'
+SELECT printf('| %s | %d %% | %s | %s | %s | %s |', network, load,
+              max(number) FILTER (WHERE policy = 'static-dhaad'),
+              max(number) FILTER (WHERE policy = 'version 1'),
+              max(number || mark) FILTER (WHERE policy = 'version 2'),
+              max(number) FILTER (WHERE policy = 'fair:safe'))
+FROM measured WHERE form IN ('fair', 'count-branch') AND metric = 'loss_ratio'
 GROUP BY network ORDER BY min(tried);
 
 .separator ' '
