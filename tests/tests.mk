@@ -119,7 +119,7 @@ lint:
 
 # Scenario files, whole runs, bad input, from the command line. SLOW=no and SLOW=only: see tests/scenario/core.txt.
 .PHONY: scenario
-scenario: $(BINARY) $(LIBMIP6)
+scenario: $(BINARY) $(LIBSIM) $(LIBMIP6)
 	$(Q)tests/scenario/run.sh $(BINARY) $(T)
 
 # Simulator against theory: all of it, or the quick cases. ONLY=text picks by name.
