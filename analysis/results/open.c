@@ -125,6 +125,7 @@ static void stand_in(analysis_results *r)
         {"run_policy", "run_id, policy_sha256"},
         {"request", "run_id, request_id, position, command, scenario, source_sha256"},
         {"run_directory", "run_id, directory"},
+        {"run_input", "run_id, key, sha256"},
         {"run_file", "run_id, path, sha256"},
         {"application_loss", "run_id, node_id, cause, packets, bytes"},
         {"bound", "run_id, t_ns, lower, lpt, load"},

@@ -4,6 +4,7 @@
 
 #include <sys/stat.h>
 
+#include "sim/engine/file.h"
 #include "sim/record/place.h"
 #include "sim/record/private.h"
 #include "sim/record/schema.h"
@@ -21,6 +22,31 @@ int sim_record_add_directory(sim_record *record, int64_t run_id)
     return sim_record_sql(sim_record_database(record), NULL,
         "INSERT OR REPLACE INTO main.run_directory SELECT run_id, ? FROM main.run_param"
         " WHERE run_id = ? AND value GLOB '/*' LIMIT 1", "ti", now, run_id);
+}
+
+/* Returns NULL unless the value of a setting names a readable file. g_free. */
+static char *hash_of_input(const char *value)
+{
+    return g_path_is_absolute(value) && g_file_test(value, G_FILE_TEST_IS_REGULAR)
+        ? sim_file_hash(value, NULL) : NULL;
+}
+
+int sim_record_add_inputs(sim_record *record, int64_t run_id, const char *const *params)
+{
+    int rc = SQLITE_OK;
+    for (; rc == SQLITE_OK && params && *params; params += 2) {
+        g_autofree char *hash = hash_of_input(params[1]);
+        if (hash)
+            rc = sim_record_sql(sim_record_database(record), NULL,
+                "INSERT INTO main.run_input VALUES (?, ?, ?)", "itt", run_id, params[0], hash);
+    }
+    return rc;
+}
+
+bool sim_path_has_hash(const char *path, const char *sha256)
+{
+    g_autofree char *hash = sha256 ? hash_of_input(path) : NULL;
+    return hash && g_str_equal(hash, sha256);
 }
 
 char *sim_path_after_move(const char *stored, const char *then, const char *now)
@@ -53,15 +79,16 @@ static void sql_has_moved(sqlite3_context *context, int n, sqlite3_value **args)
                                 then.st_dev != now.st_dev || then.st_ino != now.st_ino);
 }
 
-/* SQL: moved_path(stored, then, now). A file that has not moved along keeps its path. */
+/* SQL: moved_path(stored, then, now, sha256). A file that has not moved along keeps its path, even
+ * if another file has its name in the new place. */
 static void sql_moved_path(sqlite3_context *context, int n, sqlite3_value **args)
 {
     (void)n;
     const char *stored = path_argument(args[0]);
     g_autofree char *path = sim_path_after_move(stored, path_argument(args[1]),
                                                 path_argument(args[2]));
-    sqlite3_result_text(context, g_file_test(path, G_FILE_TEST_IS_REGULAR) ? path : stored, -1,
-                        SQLITE_TRANSIENT);
+    const bool is_same = sim_path_has_hash(path, path_argument(args[3]));
+    sqlite3_result_text(context, is_same ? path : stored, -1, SQLITE_TRANSIENT);
 }
 
 #define MOVED "directory <> ?1 AND has_moved(directory, ?1)"
@@ -76,11 +103,12 @@ int sim_record_follow_move(sim_record *record)
     rc = rc ? rc : sim_record_sql(db, &any, "SELECT 1 FROM run_directory WHERE " MOVED, "t", now);
     if (rc != SQLITE_OK || !any)
         return rc;
-    rc = sqlite3_create_function(db, "moved_path", 3, FLAGS, NULL, sql_moved_path, NULL, NULL);
+    rc = sqlite3_create_function(db, "moved_path", 4, FLAGS, NULL, sql_moved_path, NULL, NULL);
     rc = rc ? rc : sim_record_sql(db, NULL, "BEGIN IMMEDIATE", "");
     rc = rc ? rc : sim_record_sql(db, NULL,
-        "UPDATE run_param SET value = moved_path(value, directory, ?1) FROM run_directory d"
-        " WHERE d.run_id = run_param.run_id AND value GLOB '/*' AND " MOVED, "t", now);
+        "UPDATE run_param SET value = moved_path(value, directory, ?1, sha256)"
+        " FROM run_directory d, run_input i WHERE d.run_id = i.run_id"
+        " AND i.run_id = run_param.run_id AND i.key = run_param.key AND " MOVED, "t", now);
     rc = rc ? rc : sim_record_sql(db, NULL, "UPDATE run_directory SET directory = ?1 WHERE " MOVED,
                                   "t", now);
     rc = rc ? rc : sim_place_reserve(db);

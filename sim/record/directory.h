@@ -7,6 +7,11 @@
 
 /* Write a run's row of run_directory, after its settings. Returns an SQLite code. */
 int sim_record_add_directory(sim_record *record, int64_t run_id);
+/* Write a run's rows of run_input. params: as in sim_run_start. Returns an SQLite code. */
+int sim_record_add_inputs(sim_record *record, int64_t run_id, const char *const *params);
+
+/* Is this the file that a row of run_input describes? sha256: may be NULL. */
+bool sim_path_has_hash(const char *path, const char *sha256);
 
 /* If the results file has moved, update the stored paths of the files that have moved with it.
  * Otherwise earlier and new runs would differ in these settings, and could not be compared.

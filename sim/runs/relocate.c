@@ -30,9 +30,11 @@ static char *find_by_tail(const char *stored, const char *now)
     return found;
 }
 
-char *sim_relocate(const char *stored, const char *then, const char *now)
+char *sim_relocate(const char *stored, const char *sha256, const char *then, const char *now)
 {
     g_autofree char *moved = then ? sim_path_after_move(stored, then, now) : NULL;
+    if (moved && !sim_path_has_hash(moved, sha256) && sim_path_has_hash(stored, sha256))
+        return g_strdup(stored);
     char *found = moved ? readable_in("/", moved) : NULL;
     found = found ? found : readable_in("/", stored);
     return found ? found : find_by_tail(stored, now);

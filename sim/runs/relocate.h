@@ -8,7 +8,8 @@
  * and at present. All paths are absolute. The first readable file in these places is taken:
  *
  * 1. The same place relative to the results file, so that a copy does not depend on its original.
+ *    This place is skipped if only the stored path has the contents `sha256` (NULL: unknown).
  * 2. The stored path, for a file outside the project, or results that were moved alone.
  * 3. The longest tail of the stored path in `now`, its parent, the current directory or the shipped
  *    scenarios. */
-char *sim_relocate(const char *stored, const char *then, const char *now);
+char *sim_relocate(const char *stored, const char *sha256, const char *then, const char *now);
