@@ -77,7 +77,8 @@ static void set_unblessed_aside(const sim_regress_outcome *outcome, sim_regress_
             g_ptr_array_add(item->unblessed, g_ptr_array_steal_index(item->cases, i));
             continue;
         }
-        if (old && !item->calm && old->runs->len < item->replications)
+        if (old && !item->calm && outcome->options->replications &&
+            old->runs->len < item->replications)
             g_ptr_array_add(missing, g_strdup_printf("%s under %s after replication %u", item->name,
                                                      c->label, old->runs->len));
         i++;

@@ -184,13 +184,16 @@ static GArray *trial_parts(const sim_regress_outcome *outcome)
     return parts;
 }
 
-/* `bless` renews every replication that a baseline has, whatever --replications says. */
+/* `bless` renews every replication that a baseline has, whatever --replications says. Without that
+ * option, `regress` makes no replication that was not blessed. */
 static int64_t all_replications(const sim_regress_outcome *outcome, const sim_regress_item *item,
                                 const sim_regress_case *c)
 {
     const analysis_baseline_policy *old = sim_regress_old_entry(item, c->label);
-    return outcome->purpose == SIM_FOR_BLESS && old ? MAX(item->replications, old->runs->len)
-                                                    : item->replications;
+    if (old && outcome->purpose == SIM_FOR_BLESS)
+        return MAX(item->replications, old->runs->len);
+    return old && !outcome->options->replications ? CLAMP(old->runs->len, 1, item->replications)
+                                                  : item->replications;
 }
 
 static int make_first_runs(sim_regress_outcome *outcome)
