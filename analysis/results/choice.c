@@ -85,7 +85,9 @@ static void chooser_read(chooser *c)
     g_autoptr(sqlite3_stmt) s = analysis_query(c->r, 0,
         "SELECT run_id, scenario, policy, code_version, config_sha256, status,"
         " coalesce(fingerprint, ''), " ANALYSIS_REPLICATION ", " ANALYSIS_LAST_REQUEST ", "
-        ANALYSIS_SERIES " <> '' FROM run WHERE run_id IN (%s) ORDER BY " ANALYSIS_RECENCY, among);
+        ANALYSIS_SERIES " <> '' FROM run WHERE run_id IN (%s) AND scenario = ifnull(?2, scenario)"
+        " ORDER BY " ANALYSIS_RECENCY, among);
+    sqlite3_bind_text(s, 2, c->o->scenario, -1, SQLITE_STATIC);
     while (analysis_row(c->r, s)) {
         int64_t id = sqlite3_column_int64(s, 0);
         char *config = g_strdup_printf("%s\n%s\n%s\n%s", sqlite3_column_text(s, 1),
@@ -105,7 +107,7 @@ static void chooser_read(chooser *c)
         if (x->standing == ANALYSIS_CURRENT)
             setup_read_swept(of, c->r, id);
         if (x->standing == ANALYSIS_SUPERSEDED)
-            x->why = "the scenario was edited";
+            x->why = is_whole(x) ? "the scenario was edited" : x->status;
         of->is_candidate = of->is_candidate || !x->why;
         of->whole = of->whole || (!x->why && is_whole(x));
         g_ptr_array_add(c->runs, x);
@@ -246,7 +248,7 @@ static setup *leading_setup(const chooser *c, guint i)
 /* Mark the setups of the best set by `fits`. Returns one of them. */
 static const setup *choose_set(chooser *c)
 {
-    enum { OLDER = 1, ALONE, COMPARES };
+    enum { OLDER = 1, UNSWEPT, ALONE, COMPARES };
     const candidate *last = last_whole(c);
     const setup *best = last->of;
     g_autoptr(GPtrArray) chosen = NULL;
@@ -258,6 +260,8 @@ static const setup *choose_set(chooser *c)
         g_autoptr(GPtrArray) set = setups_around(c, leading_setup(c, i));
         bool has = has_policies(set, c->o->policies), now = x->of->code == last->of->code;
         guint rank = !has ? 0 : !now ? OLDER : count_policies(set) < 2 ? ALONE : COMPARES;
+        if (c->o->prefers_sweep && ((const setup *)set->pdata[0])->swept->len == 0)
+            rank = MIN(rank, UNSWEPT);
         if (chosen && rank <= most)
             continue;
         most = rank;

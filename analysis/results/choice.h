@@ -17,6 +17,8 @@ typedef struct analysis_choice_options {
     bool is_search;
     /* Policies, by label or name. Runs that have all of them are preferred. May be NULL. */
     const char *const *policies;
+    const char *scenario;               /* name of the only scenario to choose from; or NULL */
+    bool prefers_sweep;                 /* prefer any sweep to a comparison at a single point */
     const char *varied;                 /* scenario key in which runs may differ; or NULL */
     /* Returns "; did you mean `x`?" for a policy that no run has, or "". `hint` may be NULL. */
     const char *(*hint)(const char *word, const GPtrArray *names);

@@ -52,7 +52,8 @@ static int refuse_unrun_scenario(const char *typed, const char *path)
                         "run %s`, or name another results file", typed, path, sim_cli_quote(typed));
 }
 
-static int find_scenario_results(const char *command, const char *typed, char **path)
+static int find_scenario_results(const char *command, const char *typed, char **path,
+                                 const char **scenario)
 {
     g_autofree char *file = g_strdup(typed);
     sim_scenario_find(&file);
@@ -60,6 +61,7 @@ static int find_scenario_results(const char *command, const char *typed, char **
     const int code = identify_scenario(file, &name, &hash);
     if (code != SIM_EXIT_DONE)
         return code;
+    *scenario = name;
     *path = sim_default_results(name);
     if (!g_file_test(*path, G_FILE_TEST_EXISTS))
         return refuse_unrun_scenario(typed, *path);
@@ -80,13 +82,14 @@ static int find_scenario_results(const char *command, const char *typed, char **
                         command, sim_cli_quote(*path));
 }
 
-int sim_cli_results_argument(const char *command, char **rest, char **path)
+int sim_cli_results_argument(const char *command, char **rest, char **path, const char **scenario)
 {
     const char *typed = sim_cli_argument(command, "results file or scenario", rest);
     if (!typed)
         return SIM_EXIT_BAD;
     if (sim_hint_is_scenario(typed))
-        return find_scenario_results(command, typed, path);
+        return find_scenario_results(command, typed, path, scenario);
+    *scenario = NULL;
     *path = g_strdup(typed);
     return SIM_EXIT_DONE;
 }

@@ -9,8 +9,8 @@
 
 #include "sim/record/record.h"
 
-/* Hash of the configuration, code version, seed, replication, policy and series, as text;
- * g_free. */
+/* Hash of the configuration, code version, seed, replication, policy, series and scenario name, as
+ * text; g_free. The name counts because readers keep the runs of different scenarios apart. */
 char *sim_run_identity(const sim_run_start *start);
 
 /* Get the complete runs of a file: identity (owned) -> run_id (int64_t *, owned). If several have
