@@ -26,11 +26,6 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
                             " (%s)))", ids, comparable, ids);
 }
 
-/* SQL: the point of a sweep to which a row of `run` belongs, without the keys of policies. */
-#define WORLD \
-    "(SELECT coalesce(group_concat(key || value), '') FROM (SELECT key, value FROM sweep_point p" \
-    " WHERE p.run_id = run.run_id AND key NOT GLOB 'policy.*' ORDER BY key))"
-
 /* SQL: the share of packets that the run of `near` left queued, if that is a backlog, or else 0. A
  * queue without a limit loses nothing, however overloaded its agent is. */
 #define BACKLOG \
@@ -45,13 +40,13 @@ char *analysis_typical_peers(analysis_results *r, const GArray *run_ids)
  * mean. It is rounded, so that ties do not depend on the order of additions. The last column is
  * true unless all are tied. */
 #define REPLICATIONS \
-    "WITH me AS (SELECT policy, config_sha256, seed, code_version, " WORLD " AS world FROM run" \
-    "  WHERE run_id = ?1)," \
+    "WITH me AS (SELECT policy, config_sha256, seed, code_version," \
+    "  " ANALYSIS_NETWORK_POINT " AS world FROM run WHERE run_id = ?1)," \
     " own AS (SELECT max(run_id) AS run_id, replication FROM run JOIN me USING (policy," \
     "  config_sha256, seed, code_version) WHERE run_id IN (%s) GROUP BY replication)," \
     " near AS (SELECT max(run_id) AS run_id, run.policy, replication," \
     "  run.policy || ' ' || run.config_sha256 AS variant FROM run JOIN me USING (seed)" \
-    "  WHERE run_id IN (%s) AND (%d OR " WORLD " = me.world)" \
+    "  WHERE run_id IN (%s) AND (%d OR " ANALYSIS_NETWORK_POINT " = me.world)" \
     "  AND replication IN (SELECT replication FROM own) GROUP BY variant, replication)," \
     " shared AS (SELECT replication, count(DISTINCT variant) AS n FROM near GROUP BY 1)," \
     " common AS (SELECT replication FROM shared WHERE n = (SELECT max(n) FROM shared))," \

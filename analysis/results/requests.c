@@ -4,16 +4,21 @@
 
 #include "analysis/results/recency.h"
 
-/* If a scenario's last source is unknown, nothing is known to be superseded. */
+/* A scenario's last source is unknown while a command runs, or after it was killed. That command
+ * may have reused runs that an earlier edit superseded, so their source counts as unknown too. */
 static gpointer read_standings(analysis_results *r, const char *unused)
 {
     (void)unused;
     GHashTable *standings = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
     g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
-        "SELECT q.run_id, max(CASE WHEN latest.source_sha256 IS NULL THEN %d"
+        "WITH known AS (SELECT scenario, source_sha256, max(request_id) FROM request"
+        "  WHERE source_sha256 NOT NULL GROUP BY 1)"
+        " SELECT q.run_id, max(CASE WHEN latest.source_sha256 IS NULL"
+        "  THEN iif(q.source_sha256 <> known.source_sha256, NULL, %d)"
         "  WHEN q.source_sha256 <> latest.source_sha256 THEN %d"
         "  WHEN command IN ('run', 'compare') THEN %d WHEN command NOT NULL THEN %d END)"
-        " FROM request q LEFT JOIN (" ANALYSIS_LAST_SOURCES ") latest USING (scenario) GROUP BY 1",
+        " FROM request q LEFT JOIN (" ANALYSIS_LAST_SOURCES ") latest USING (scenario)"
+        " LEFT JOIN known USING (scenario) GROUP BY 1",
         ANALYSIS_CURRENT, ANALYSIS_SUPERSEDED, ANALYSIS_CURRENT_UNSWEPT, ANALYSIS_CURRENT);
     while (analysis_row(r, s)) {
         const int64_t id = sqlite3_column_int64(s, 0);
