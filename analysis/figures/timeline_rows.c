@@ -116,7 +116,7 @@ static void fill_timeline_rows(analysis_timeline_rows *rows, guint most, const G
     for (guint i = 0; i < spare; i++)
         g_ptr_array_add(rows->nodes, others->pdata[(guint64)i * others->len / spare]);
     rows->candidates = g_hash_table_size(all);
-    rows->are_worst = worst->len > 0;
+    rows->are_worst = spare == 0;
 }
 
 analysis_timeline_rows analysis_timeline_rows_of(analysis_plot *p)

@@ -8,7 +8,7 @@
 typedef struct analysis_timeline_rows {
     GPtrArray *nodes;           /* names, by row; the caller frees the array */
     guint candidates;           /* number of nodes to choose from; 0 if the user named them */
-    bool are_worst;             /* something happened to at least one of them */
+    bool are_worst;             /* something happened to each of them */
 } analysis_timeline_rows;
 
 /* The nodes that the user named, or else the most affected ones of each panel's run. The caption
