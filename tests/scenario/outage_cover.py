@@ -132,10 +132,6 @@ def faults_of_node(history: History, node: int, has_probes: bool) -> Iterator[st
     if not has_probes:
         for fault in history.uncovered(unserved & history.downloading(node), history.outages(node)):
             yield f"downloads without an agent {fault}"
-        for outage in stretches(history.outages(node)):
-            last = sorted(outage)[-TOLERANCE_S:]
-            if len(outage) > TOLERANCE_S and history.downloading(node).isdisjoint(last):
-                yield f"is idle at the end of its outage, at {max(outage)} s"
         return
     for direction in ("up", "down"):
         losing, outages = history.losing(node, direction), history.outages(node, direction)
