@@ -141,11 +141,24 @@ def check_timeline(case):
                 (start + length, start, agent, names[int(row)])).fetchone()[0]
             # Events have the time at which the node hears of a new agent, which is a little later.
             near(f"{names[int(row)]} at {agent} from {start} s", length, served, 3)
-    longest = case.db.execute("select mobile_node, sum(outage_s) from outages group by 1"
-                              " order by 2 desc").fetchone()
-    if longest:
-        first_row = sum(length for _, row, length, _ in dict(lines)["outages"] if row == 0)
-        near("longest outage", first_row, longest[1], 1e-6)
+    for index, name in enumerate(names):
+        drawn = sum(length for _, row, length, _ in dict(lines).get("outages", []) if row == index)
+        near(f"outages of {name}", drawn, time_out_of_service(case, name), 1e-4)
+    longest = case.db.execute("select mobile_node from outages group by 1"
+                              " order by sum(outage_s) desc").fetchone()
+    assert not longest or longest[0] in names, f"{longest[0]} has the longest outages, but no row"
+
+
+def time_out_of_service(case, name):
+    """The seconds in a node's outages. Those of failures and of reassignments can overlap."""
+    total_ns = covered_ns = 0
+    for began_ns, ended_ns in case.db.execute(
+            "select began_ns, ended_ns from (select mn_id, began_ns, ended_ns from outage union all"
+            " select mn_id, began_ns, ended_ns from reassignment_outage)"
+            " join node on node_id = mn_id where name = ? order by 1", (name,)):
+        total_ns += max(0, ended_ns - max(began_ns, covered_ns))
+        covered_ns = max(covered_ns, ended_ns)
+    return total_ns / 1e9
 
 
 def check_unfinished_outages(case):

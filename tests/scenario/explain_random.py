@@ -147,7 +147,9 @@ def check_evidence(run: Run, mn: int, loss: Json) -> None:
             " and a.node_id <> b.node_id and b.began_ns between ?2 - 10e9 and ?2 + 3e9 union all"
             " select 1 from decision where mn_id = ?1 and t_ns between ?2 - 40e9 and ?2 + 1e9"
             " union all select 1 from event where mn_id = ?1 and kind = 'move'"
-            " and t_ns between ?2 and ?2 + 40e9",
+            " and t_ns between ?2 and ?2 + 40e9"
+            " union all select 1 from event where mn_id = ?1 and kind = 'switch-answered'"
+            " and t_ns between ?2 and ?2 + 1e9",
         "start": "select 1 where ?2 < ifnull((select min(t_ns) + 2e9 from event where mn_id = ?1"
                  " and kind = 'registered'), 9e18)",
     }.get(loss["reason"])
@@ -216,7 +218,9 @@ def check_advice(run: Run, text: str) -> None:
         run.require("neither is set", run.settings["system.kind"] == "none" and
                     run.settings["mobile-nodes.failure-detection"] == "0 s", text)
     if "max-bindings" in text:
-        run.require_row("an agent was full", "select 1 from event where detail = '130'")
+        run.require_row("an agent was full", "select 1 from event where detail = '130' union all"
+                        " select 1 from ha_sample, run_param where key = 'home-agents.max-bindings'"
+                        " and mn_count = cast(value as integer) and mn_count > 0")
     if "policy never reassigns" in text:
         run.require_row("the policy reassigned no node", "select 1 where not exists (select 1 from"
                         " decision where branch <> 'first-bu')")
