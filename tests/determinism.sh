@@ -76,7 +76,7 @@ arm64() {
     fi
     PKG_CONFIG_SYSROOT_DIR="$root" \
         PKG_CONFIG_LIBDIR="$root/usr/lib/aarch64-linux-gnu/pkgconfig:$root/usr/share/pkgconfig" \
-        make --no-print-directory all BUILD="$dir" DEBUG=-g0 \
+        make --no-print-directory "$dir/mip6sim" BUILD="$dir" DEBUG=-g0 \
         CC="aarch64-linux-gnu-gcc --sysroot=$root" AR=aarch64-linux-gnu-ar
     printf '#!/bin/sh\nexec qemu-aarch64-static -L %s %s "$@"\n' "$root" "$PWD/$dir/mip6sim" >"$out/run"
     chmod +x "$out/run"
