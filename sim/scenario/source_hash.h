@@ -5,6 +5,6 @@
 
 #include "sim/scenario/merge.h"
 
-/* The value of sim_scenario_source_hash; g_free. The merger must have the statements of all files,
- * and none of overrides. */
-char *sim_statements_hash(const sim_merger *m);
+/* The value of sim_scenario_source_hashes, in the arena of the layers. The merger must have the
+ * statements of all files, and none of overrides. */
+sim_source_hashes sim_statements_hash(const sim_merger *m);

@@ -43,6 +43,9 @@ sim_sweep *sim_sweep_read(const sim_request *request, GPtrArray *errors);
 void sim_sweep_free(sim_sweep *sweep);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(sim_sweep, sim_sweep_free)
 
+/* The values of an axis, which may have blanks around them. Free with g_strfreev. */
+char **sim_sweep_split(const char *text);
+
 /* Get the overrides of point i, one per axis. Strings belong to the sweep. */
 void sim_sweep_point(const sim_sweep *sweep, size_t i, sim_override *out);
 
