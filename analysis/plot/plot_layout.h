@@ -48,7 +48,7 @@ typedef struct analysis_text_box {
 /* The room that the lines of a text need, across the direction of reading. */
 int analysis_plot_text_depth(const analysis_plot *plot, const char *text, analysis_font font,
                              int length);
-/* Draw a wrapped text, and return its depth. */
+/* Draw a wrapped text, and return the height of its lines (their width, if it is upright). */
 int analysis_plot_text(analysis_plot *plot, const char *text, const analysis_text_box *box);
 /* Draw a text at plot->top, and move plot->top below the text. The text begins at the left edge of
  * the panels. */

@@ -12,7 +12,8 @@ enum { LOAD_PERIOD_S = 10 };    /* of busiest_load in the table failure_traffic 
 
 int64_t capacity_longer_recovery_ns(const capacity_try *t)
 {
-    static const double RESERVE = 1.25;     /* for further runs */
+    /* Later runs may have a longer outage than any seen so far. */
+    static const double RESERVE = 1.25;
     if (!t->recovery)
         return 0;
     const capacity_crash *c = &t->recovery->crash;

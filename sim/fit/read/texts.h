@@ -14,7 +14,8 @@ typedef struct sim_fit_row {
 
 typedef struct sim_fit_texts {
     GArray *rows;               /* sim_fit_row; their titles may be private */
-    GString *report;            /* It has a line for each fact, and no private titles. */
+    GString *report;            /* Each finding has a line. Private titles, which may identify
+                                 * users, are replaced; see sim_fit_private. */
     GPtrArray *warnings;        /* char * */
     GPtrArray *public_warnings; /* the same without private titles, for the scenario */
 } sim_fit_texts;
