@@ -25,6 +25,20 @@ bool analysis_has_constant_conditions(analysis_results *results, int64_t run_id)
     return !analysis_row(results, s);
 }
 
+bool analysis_has_one_transient(analysis_results *results, int64_t run_id)
+{
+    if (!analysis_has_constant_conditions(results, run_id))
+        return false;
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, run_id,
+        "SELECT 1 FROM run_param WHERE run_id = ?1 AND ("
+        "(key GLOB 'traffic*.start' OR key GLOB 'loss *.start') AND quantity(value) > 0"
+        " OR key = 'mobile-nodes.crowd' AND value <> '0' OR key GLOB 'threat *.kind'"
+        " OR key GLOB '*.model' AND value IN ('trace', 'commute'))");
+    return !analysis_row(results, s);
+}
+
+/* ---- queues ---------------------------------------------------------------------------------- */
+
 /* The queue over the samples from..to-1, of which there must be at least one. */
 static queue_range queue_range_of(const GArray *queue, guint from, guint to)
 {
@@ -85,9 +99,69 @@ static backlog_count backlog_of(analysis_results *results, const char *ids, GArr
     return backlog;
 }
 
+/* ---- reassignments --------------------------------------------------------------------------- */
+
+/* SQL: a metric of the row `run`; 0 if it has no value. */
+#define RUN_METRIC(NAME) \
+    "(SELECT total(value) FROM metric WHERE run_id = run.run_id AND node_id IS NULL" \
+    " AND name = '" NAME "')"
+
+/* Do the outages of reassignments explain a tenth of the loss? Their share of the nodes' time
+ * estimates the share of packets that they cost. */
+static bool reassignments_cause_loss(analysis_results *results, const char *ids)
+{
+    return analysis_number(results,
+        "SELECT total(" RUN_METRIC("moves_per_mn_hour") " / 3600 * " RUN_METRIC("outage_mean") ")"
+        " / total(" RUN_METRIC("loss_ratio") ") FROM run WHERE run_id IN (%s)", ids) >= 0.1;
+}
+
+/* The reassignments of some runs, in the first quarter of the measurement and in the rest of it. */
+typedef struct reassignment_count {
+    int64_t early, late;
+    guint runs, of_runs;        /* `runs` have an early one */
+} reassignment_count;
+
+static void count_reassignments(analysis_results *results, int64_t run_id,
+                                reassignment_count *count, GArray *run_ids)
+{
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, run_id,
+        "SELECT total(t_ns < ?2 + (simulated_ns - ?2) / 4), count(*) FROM event JOIN run"
+        " USING (run_id) WHERE run_id = ?1 AND kind = 'move' AND t_ns >= ?2");
+    sqlite3_bind_double(s, 2, analysis_warm_up_s(results, run_id) * 1e9);
+    if (!analysis_row(results, s))
+        return;
+    const int64_t early = sqlite3_column_int64(s, 0);
+    count->early += early;
+    count->late += sqlite3_column_int64(s, 1) - early;
+    count->runs += early > 0;
+    if (early > 0)
+        g_array_append_val(run_ids, run_id);
+}
+
+/* A policy that evens out the initial placement and then rests makes nearly all its reassignments
+ * early. One that goes on reassigning does so only by chance, so most replications must show it,
+ * and at least two. */
+static bool find_initial_reassignments(analysis_results *results, const char *ids, GArray *run_ids)
+{
+    enum { FEWEST_EARLY = 5, EARLY_PER_LATE = 10 };
+    if (!reassignments_cause_loss(results, ids))
+        return false;
+    reassignment_count count = {0};
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
+                                               "SELECT run_id FROM run WHERE run_id IN (%s)", ids);
+    for (; analysis_row(results, s); count.of_runs++)
+        if (analysis_has_one_transient(results, sqlite3_column_int64(s, 0)))
+            count_reassignments(results, sqlite3_column_int64(s, 0), &count, run_ids);
+    return count.early >= MAX(FEWEST_EARLY, EARLY_PER_LATE * count.late) &&
+           2 * count.runs >= MAX(count.of_runs, 3);
+}
+
 void analysis_find_transients(analysis_results *results, const char *ids, GArray *run_ids)
 {
-    const guint before = run_ids->len;
+    guint before = run_ids->len;
     if (backlog_of(results, ids, run_ids).runs == 0)
+        g_array_set_size(run_ids, before);
+    before = run_ids->len;
+    if (!find_initial_reassignments(results, ids, run_ids))
         g_array_set_size(run_ids, before);
 }
