@@ -4,13 +4,16 @@
 Usage: fluid.py PROGRAM DIRECTORY
 
 A result is outside if the whole 95 % confidence interval of its difference, over paired
-replications, exceeds the tolerance. Exits with 1 if more than one scenario in ten has such a
-result, or if the modes rank two policies significantly in opposite order; every second scenario is
-also run with another policy for this. Also counts the scenarios in which a fluid run warns of a
-weakness. Scenarios and results stay in DIRECTORY.
+replications, exceeds the tolerance. There are two families of scenarios: networks, whose queues are
+often overloaded, and mixes of traffic models and packet sizes below full load, where the variance
+of the arrivals decides the delay. Every second network is also run with another policy.
 
-Environment: SEED draws other scenarios, DRAWS sets their number, and RATES multiplies their rates
-and buffers.
+Exits with 1 if more than one scenario in ten of a family has a result outside, or if the modes rank
+two policies in opposite order, significantly after Bonferroni's correction. Also counts the
+scenarios in which a fluid run warns of a weakness. Scenarios and results stay in DIRECTORY.
+
+Environment: SEED draws other scenarios, DRAWS sets the number of networks, MIXES that of the mixes
+(by default half as many), and RATES multiplies their rates and buffers.
 SPDX-License-Identifier: GPL-3.0-or-later
 """
 
@@ -25,6 +28,7 @@ import sqlite3
 import statistics
 import subprocess
 import sys
+import typing
 
 REPLICATIONS = 10
 STEPS = ('0 s', '1 s')      # packet-level, fluid
@@ -89,6 +93,29 @@ def draw_scenario(seed: str) -> str:
         s['traffic voice'] = {'step': '1 s', 'model': 'calls', 'direction': 'both',
                               'call-rate': f'{40 * RATES} kbit/s', 'packet-size': '200 B',
                               'holding': '20 s', 'between': '100 s'}
+    return scenario_text(s)
+
+
+def draw_mix(seed: str) -> str:
+    """Draws two or three sections of traffic that load one agent to 60 to 95 % together."""
+    r = random.Random(f'mix {seed}')
+    s: Sections = {
+        'scenario': {'duration': '90 s', 'warm-up': '25 s'}, 'policy': {'name': 'static-dhaad'},
+        'home-agents': {'count': 1, 'capacity': f'{r.choice([2, 3, 5]) * RATES} Mbit/s',
+                        'queue-limit': f'{r.choice([30, 100, 1000]) * RATES} packets'},
+        'mobile-nodes': {'count': r.choice([15, 30, 60])}}
+    load, n = r.uniform(0.6, 0.95), r.choice([2, 2, 3])
+    models = r.sample(['poisson', 'cbr', 'pareto', 'calls'], n)
+    sizes = r.sample([200, 600, 1400], n)
+    weights = [r.uniform(1, 4) for _ in models]
+    for model, size, weight in zip(models, sizes, weights):
+        keys: dict[str, object] = {
+            'step': '1 s', 'model': model, 'packet-size': f'{size} B',
+            'load': f'{100 * load * weight / sum(weights):.1f} %',
+            'rates': r.choice(['equal', 'lognormal'])}
+        if model == 'calls':
+            keys |= {'direction': 'both', 'holding': '20 s', 'between': '20 s'}
+        s['traffic' if model == models[0] else f'traffic {model}'] = keys
     return scenario_text(s)
 
 
@@ -159,55 +186,96 @@ def judge(file: pathlib.Path, packets: Values, fluid: Values,
     return any_outside
 
 
-def ranking(first: dict[int, float], second: dict[int, float]) -> int:
-    """The sign of the paired difference if it is significant, otherwise 0."""
+class Ranking(typing.NamedTuple):
+    """The sign of the paired difference between two policies, and its two-sided p-value."""
+    sign: int
+    p: float
+
+
+def student_p(t: float, freedom: int) -> float:
+    """The probability that Student's t is further from 0. With t = sqrt(freedom) tan(x), its
+    density is proportional to cos(x)^(freedom - 1), which the midpoint rule integrates."""
+    def area_from(low: float) -> float:
+        width = (math.pi / 2 - low) / 1000
+        return width * sum(math.cos(low + (i + 0.5) * width) ** (freedom - 1) for i in range(1000))
+
+    return area_from(math.atan(abs(t) / math.sqrt(freedom))) / area_from(0)
+
+
+def ranking(first: dict[int, float], second: dict[int, float]) -> Ranking:
     differences = [x - second[i] for i, x in first.items() if i in second]
-    if len(differences) < 3:
-        return 0
+    if len(differences) < 3 or not any(differences):
+        return Ranking(0, 1)
     mean = statistics.mean(differences)
-    half = T[len(differences)] * statistics.stdev(differences) / math.sqrt(len(differences))
-    return (mean > half) - (mean < -half)
+    error = statistics.stdev(differences) / math.sqrt(len(differences))
+    return Ranking((mean > 0) - (mean < 0),
+                   student_p(mean / error, len(differences) - 1) if error else 0)
 
 
-def judge_rankings(file: pathlib.Path, own: list[Values], other: list[Values],
-                   rankings: collections.Counter[str]) -> None:
-    """Counts how fluid mode ranks two policies wherever packet-level runs rank them."""
+def judge_rankings(rankings: dict[str, list[Ranking]]) -> bool:
+    """Counts how fluid mode ranks two policies wherever packet-level runs rank them. Is any order
+    reversed in a way that the number of tests does not explain?"""
+    counts: collections.Counter[str] = collections.Counter()
+    for what, (packets, fluid) in rankings.items():
+        if packets.p >= 0.05:
+            continue
+        word = 'tied' if fluid.p >= 0.05 else 'kept' if fluid.sign == packets.sign else 'reversed'
+        counts[word] += 1
+        if word == 'reversed':
+            p = min(1, max(packets.p, fluid.p) * len(rankings))
+            counts['significant'] += p < 0.05
+            print(f'{what} is reversed, with a corrected p-value of {p:.2g}')
+    print('rankings: ' + ', '.join(f'{counts[w]} {w}' for w in ('kept', 'tied', 'reversed'))
+          + f', {counts["significant"]} of them significantly after correction')
+    return counts['significant'] > 0
+
+
+def judge_family(program: str, family: str, files: list[pathlib.Path],
+                 rankings: dict[str, list[Ranking]] | None = None) -> bool:
+    """Prints the results of some scenarios, and adds to `rankings`. Are too many outside?"""
+    counts: collections.Counter[tuple[str, str]] = collections.Counter()
+    warnings: collections.Counter[bool] = collections.Counter()     # by being outside
+    n_outside = 0
+    for draw, file in enumerate(files):
+        policy, rival = policies_of(file)
+        own = [run(program, file, step, policy) for step in STEPS]
+        is_outside = judge(file, own[0], own[1], counts)
+        n_outside += is_outside
+        warnings[is_outside] += has_warned(results_of(file, STEPS[1], policy))
+        if rankings is not None and draw % 2 == 0:
+            other = [run(program, file, step, rival) for step in STEPS]
+            for name in TOLERANCES:
+                rankings[f'{file.name}: the ranking by {name}'] = [
+                    ranking(a[name], b[name]) for a, b in zip(own, other)]
+    print(f'{"metric":30}{family:>10}{"outside":>10}{"doubtful":>10}')
     for name in TOLERANCES:
-        packets, fluid = (ranking(a[name], b[name]) for a, b in zip(own, other))
-        if packets:
-            rankings['kept' if fluid == packets else 'reversed' if fluid else 'tied'] += 1
-        if packets * fluid < 0:
-            print(f'{file.name}: the ranking by {name} is reversed', flush=True)
+        print(f'{name:30}' + ''.join(f'{counts[name, word]:10}'
+                                     for word in ('measured', 'outside', 'doubtful')))
+    print(f'fluid mode: {n_outside} of {len(files)} {family} are outside')
+    print(f'warnings: {warnings[True]} of those, and {warnings[False]} of the other '
+          f'{len(files) - n_outside}', flush=True)
+    return n_outside * 10 > len(files)
+
+
+def write_scenarios(stem: pathlib.Path, draw: typing.Callable[[str], str],
+                    n: int) -> list[pathlib.Path]:
+    files = [pathlib.Path(f'{stem}-{i}.ini') for i in range(n)]
+    for i, file in enumerate(files):
+        file.write_text(draw(f'{os.environ.get("SEED", "1")}/{i}'))
+    return files
 
 
 def main() -> int:
     if len(sys.argv) != 3:
         sys.exit(__doc__)
-    program, folder = sys.argv[1], pathlib.Path(sys.argv[2])
-    seed, draws = os.environ.get('SEED', '1'), int(os.environ.get('DRAWS', '40'))
-    counts: collections.Counter[tuple[str, str]] = collections.Counter()
-    rankings: collections.Counter[str] = collections.Counter()
-    warnings: collections.Counter[bool] = collections.Counter()     # by being outside
-    n_outside = 0
-    for draw in range(draws):
-        file = folder.resolve() / f'fluid-{draw}.ini'
-        file.write_text(draw_scenario(f'{seed}/{draw}'))
-        policy, other = policies_of(file)
-        own = [run(program, file, step, policy) for step in STEPS]
-        is_outside = judge(file, own[0], own[1], counts)
-        n_outside += is_outside
-        warnings[is_outside] += has_warned(results_of(file, STEPS[1], policy))
-        if draw % 2 == 0:
-            judge_rankings(file, own, [run(program, file, step, other) for step in STEPS], rankings)
-    print(f'{"metric":30}{"scenarios":>10}{"outside":>10}{"doubtful":>10}')
-    for name in TOLERANCES:
-        print(f'{name:30}' + ''.join(f'{counts[name, word]:10}'
-                                     for word in ('measured', 'outside', 'doubtful')))
-    print(f'fluid mode: {n_outside} of {draws} scenarios are outside')
-    print(f'warnings: {warnings[True]} of those, and {warnings[False]} of the other '
-          f'{draws - n_outside}')
-    print('rankings: ' + ', '.join(f'{rankings[w]} {w}' for w in ('kept', 'tied', 'reversed')))
-    return int(n_outside * 10 > draws or rankings['reversed'] > 0)
+    program, folder = sys.argv[1], pathlib.Path(sys.argv[2]).resolve()
+    draws = int(os.environ.get('DRAWS', '40'))
+    networks = write_scenarios(folder / 'fluid', draw_scenario, draws)
+    mixes = write_scenarios(folder / 'mix', draw_mix, int(os.environ.get('MIXES', draws // 2)))
+    rankings: dict[str, list[Ranking]] = {}
+    failures = [judge_family(program, 'networks', networks, rankings), judge_rankings(rankings),
+                judge_family(program, 'mixes', mixes)]
+    return int(any(failures))
 
 
 if __name__ == '__main__':
