@@ -54,6 +54,39 @@ Test(fit_doubts, forecasts_are_not_sites)
     day_gives("requested", "", noisy, mbps, 100, NULL);
 }
 
+/* Returns an hour of rows for each adapter, with 4 Mbit/s on average, and for each machine, with
+ * `factor` times the sum of its adapters. The last machine has no rows of adapters. g_free. */
+static char *machines_and_adapters(int machines, int adapters, double factor)
+{
+    GString *out = g_string_new("time,machine,adapter,traffic (Mbit/s)\n");
+    for (int t = FIT_MIDNIGHT; t < FIT_MIDNIGHT + 3600; t += 60) {
+        for (int m = 1; m <= machines; m++) {
+            double sum = 0;
+            for (int a = 1; a <= adapters; a++) {
+                const double mbps = 4 + sin((t - FIT_MIDNIGHT) / 60.0 * (m + 0.3 * a));
+                g_string_append_printf(out, "%d,%d,%d,%.2f\n", t, m, a, mbps);
+                sum += mbps;
+            }
+            g_string_append_printf(out, "%d,%d,,%.2f\n", t, m, factor * sum);
+        }
+        g_string_append_printf(out, "%d,%d,,%d\n", t, machines + 1, 2 + t / 60 % 3);
+    }
+    return g_string_free(out, FALSE);
+}
+
+Test(fit_doubts, a_machine_is_not_added_to_its_adapters)
+{
+    const sim_fit_request names = {COLUMNS(ROLE(NAME, "machine"), ROLE(NAME, "adapter"))};
+    for (int n = 1; n <= 3; n++) {
+        g_autofree char *text = machines_and_adapters(n, n, 1);
+        gives(text, names, 4 * n * n + 3, NULL);
+    }
+    g_autofree char *above = machines_and_adapters(2, 2, 1.25);
+    gives(above, names, 16 + 20 + 3, "an empty label");
+    g_autofree char *remainder = machines_and_adapters(2, 2, 0.25);
+    gives(remainder, names, 16 + 4 + 3, NULL);
+}
+
 /* Columns 0 and 1 are an interface with 300 and 100, and columns 2 and 3 a second one. */
 static double first_interface(int column, int seconds)
 {

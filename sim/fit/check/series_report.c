@@ -77,6 +77,9 @@ static const struct {
     [SIM_DOUBT_TOTAL_WITHOUT_PARTS] = {
         "counted, since no parts of this total were found",
         "If it includes other series, add", "total"},
+    [SIM_DOUBT_EMPTY_LABEL] = {
+        "counted, although an empty label may mark the total of the rows that have this label",
+        "If it does, add", "total"},
     [SIM_DOUBT_SUM] = {
         "counted, although it equals the sum of other series",
         "If it is their total, the demand is too high by that much: add", "total"},

@@ -145,6 +145,55 @@ static void leave_out_titled_totals(const GArray *all, const sim_probes *probes)
     }
 }
 
+/* ---- by empty labels ------------------------------------------------------------------------ */
+
+static const char empty_label[] = "=\"\" ";
+
+/* Does the title `part` differ from `whole` only in labels that are empty there? For example,
+ * machine="gw1" adapter="eth0" falls under machine="gw1" adapter="". */
+static bool falls_under_labels(const char *part, const char *whole)
+{
+    for (const char *empty; (empty = strstr(whole, empty_label));) {
+        const size_t common = (size_t)(empty - whole) + strlen("=\"");
+        if (strncmp(part, whole, common) != 0 || !(part = strstr(part + common, "\" ")))
+            return false;
+        part += strlen("\" ");
+        whole = empty + strlen(empty_label);
+    }
+    return strcmp(part, whole) == 0;
+}
+
+static int by_falling_title_length(const void *a, const void *b)
+{
+    const sim_throughput *x = *(sim_throughput *const *)a, *y = *(sim_throughput *const *)b;
+    return (int)strlen(y->title) - (int)strlen(x->title);
+}
+
+/* A row with an empty label may be the total of the rows that have that label, or the remaining
+ * traffic. Its values decide. A part has a longer title than its total, and is settled first. */
+static void leave_out_unlabelled_totals(const GPtrArray *all, const sim_probes *probes)
+{
+    g_autoptr(GPtrArray) totals = g_ptr_array_new();
+    ANALYSIS_EACH(sim_throughput, series, all)
+        if (!series->left_out && strstr(series->title, empty_label) &&
+            !sim_series_is_chosen(series) && totals->len < MOST_TITLED_TOTALS)
+            g_ptr_array_add(totals, series);
+    g_ptr_array_sort(totals, by_falling_title_length);
+    ANALYSIS_EACH(sim_throughput, total, totals) {
+        g_autoptr(GPtrArray) parts = g_ptr_array_new();
+        ANALYSIS_EACH(sim_throughput, other, all)
+            if (other != total && !other->left_out &&
+                falls_under_labels(other->title, total->title))
+                g_ptr_array_add(parts, other);
+        if (parts->len == 0)
+            continue;
+        if (sim_probes_mismatch(probes, total, parts, 1) < 0.03)
+            sim_series_leave_out(total, "total, not added");
+        else if (sim_probes_ratio(probes, total, parts) < 2)
+            sim_series_doubt(total, SIM_DOUBT_EMPTY_LABEL);
+    }
+}
+
 /* ---- by value ------------------------------------------------------------------------------- */
 
 bool sim_series_is_copy(const sim_probes *probes, const sim_throughput *series,
@@ -234,6 +283,7 @@ void sim_totals_leave_out(const GPtrArray *series, const sim_probes *probes)
     }
     leave_out_copies(series, probes);
     leave_out_statistics(titled);
+    leave_out_unlabelled_totals(series, probes);
     leave_out_titled_totals(titled, probes);
     sim_totals_leave_out_sums(series, probes);
     ANALYSIS_EACH_IN(titled_series, entry, titled)
