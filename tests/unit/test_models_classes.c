@@ -101,7 +101,7 @@ Test(models_classes, a_class_of_all_nodes_has_the_figures_of_the_run)
     cr_assert_eq(run_text(text, 3, &t, print), SIM_STOP_END);
     for (size_t i = 0; (m = model_metric_at(i)) != NULL; i++) {
         g_autofree char *name = g_strconcat(m->name, "@cars", NULL);
-        if (!m->per_class || g_str_has_prefix(m->name, "backhaul_"))     /* only for sites */
+        if (!m->per_class || g_strcmp0(m->only_per, "site") == 0)
             continue;
         double value = tally_metric_of(&t, name);
         cr_assert_float_eq(value, tally_metric_of(&t, m->name), 1e-9, "%s", name);
@@ -113,6 +113,26 @@ Test(models_classes, a_class_of_all_nodes_has_the_figures_of_the_run)
     }
     cr_assert_geq(n, 7);
     cr_assert_null(g_hash_table_lookup(t.metrics, "loss_ratio@others"), "there are none");
+    tally_clear(&t);
+}
+
+Test(models_classes, a_site_has_exactly_the_metrics_that_the_reference_promises)
+{
+    tally_sink t;
+    char print[33];
+    g_autofree char *text =
+        g_strdup_printf(busy, 20, "[site lyon]\nagents = ha0, ha1, ha2\nrate = 20 Mbit/s\n"
+                                  "cells = 0-\n");
+    const model_metric *m;
+    tally_init(&t);
+    cr_assert_eq(run_text(text, 3, &t, print), SIM_STOP_END);
+    for (size_t i = 0; (m = model_metric_at(i)) != NULL; i++) {
+        g_autofree char *name = g_strconcat(m->name, "@lyon", NULL);
+        const bool has_value = g_hash_table_contains(t.metrics, name) &&
+                               !isnan(tally_metric_of(&t, name));
+        cr_assert_eq(has_value, m->per_class && g_strcmp0(m->only_per, "node class") != 0, "%s",
+                     name);
+    }
     tally_clear(&t);
 }
 
