@@ -21,7 +21,8 @@ typedef struct model_flow_template {
     uint32_t correspondent;
     uint32_t virtual_bytes;         /* payload of a packet */
     uint32_t most;                  /* most packets that one simulated packet may stand for */
-    bool answers;                   /* the flows acknowledge the data of `transfers` */
+    /* These are the reverse flows, which carry the acknowledgements of `transfers`. */
+    bool answers;
     bool down;                      /* to the node */
     bool fits;                      /* packets need not be fragmented */
     uint8_t node_at;                /* offset of the node's interface identifier in `header` */
