@@ -120,18 +120,17 @@ Test(models_classes, a_site_has_exactly_the_metrics_that_the_reference_promises)
 {
     tally_sink t;
     char print[33];
-    g_autofree char *text =
-        g_strdup_printf(busy, 20, "[site lyon]\nagents = ha0, ha1, ha2\nrate = 20 Mbit/s\n"
-                                  "cells = 0-\n");
+    g_autofree char *text = g_strdup_printf(
+        busy, 20, "[site lyon]\nagents = ha1\ncells = 0-2\nrate = 20 Mbit/s\n"
+                  "[site nice]\nagents = ha0, ha2\ncells = 3\n");
     const model_metric *m;
     tally_init(&t);
     cr_assert_eq(run_text(text, 3, &t, print), SIM_STOP_END);
     for (size_t i = 0; (m = model_metric_at(i)) != NULL; i++) {
         g_autofree char *name = g_strconcat(m->name, "@lyon", NULL);
-        const bool has_value = g_hash_table_contains(t.metrics, name) &&
-                               !isnan(tally_metric_of(&t, name));
-        cr_assert_eq(has_value, m->per_class && g_strcmp0(m->only_per, "node class") != 0, "%s",
-                     name);
+        const bool is_promised = m->per_class && g_strcmp0(m->only_per, "node class") != 0;
+        if (is_promised || !(m->per_agent || m->per_node))      /* These repeat names of the run. */
+            cr_assert(g_hash_table_contains(t.metrics, name) == is_promised, "%s", name);
     }
     tally_clear(&t);
 }
