@@ -1,6 +1,6 @@
 /* The replication that figures, `watch` and `explain` show: the one that is closest to the mean
- * loss of each policy. All policies show the same replication, so they have the same traffic and
- * movement.
+ * loss of each policy, relative to that policy's spread. All policies show the same replication, so
+ * they have the same traffic and movement.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
