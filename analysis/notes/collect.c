@@ -18,7 +18,7 @@ typedef struct noted_run {
 typedef struct note_collector {
     analysis_results *results;
     GHashTable *runs;           /* noted_run by run_id */
-    GHashTable *policy_sizes;   /* number of runs by policy */
+    GHashTable *policies;       /* set of the runs' policies */
     GPtrArray *notes;
     GHashTable *runs_of_note;   /* set of noted_run by analysis_note */
 } note_collector;
@@ -32,8 +32,7 @@ static void read_noted_runs(note_collector *c, const char *ids)
         *run = (noted_run){sqlite3_column_int64(s, 0), analysis_column(s, 1),
                            analysis_column(s, 2)};
         g_hash_table_insert(c->runs, &run->id, run);
-        const guint size = GPOINTER_TO_UINT(g_hash_table_lookup(c->policy_sizes, run->policy));
-        g_hash_table_insert(c->policy_sizes, (gpointer)run->policy, GUINT_TO_POINTER(size + 1));
+        g_hash_table_add(c->policies, (gpointer)run->policy);
     }
 }
 
@@ -128,25 +127,40 @@ static const char *common_point(GHashTable *runs)
     return point && *point ? point : NULL;
 }
 
+/* Counts the runs that might have had the note: those of its policies, at its point if it names
+ * one. */
+static guint count_runs_in_scope(const note_collector *c, const analysis_note *note)
+{
+    guint n = 0;
+    GHashTableIter iterator;
+    gpointer value;
+    g_hash_table_iter_init(&iterator, c->runs);
+    while (g_hash_table_iter_next(&iterator, NULL, &value)) {
+        const noted_run *run = value;
+        n += (!note->where || note->where == run->point) &&
+             g_ptr_array_find_with_equal_func(note->policies, run->policy, g_str_equal, NULL);
+    }
+    return n;
+}
+
 static void set_scope_of_note(const note_collector *c, analysis_note *note, bool spans_points)
 {
     GHashTable *runs = g_hash_table_lookup(c->runs_of_note, note);
-    note->runs = g_hash_table_size(runs);
-    ANALYSIS_EACH(const char, policy, note->policies)
-        note->of_runs += GPOINTER_TO_UINT(g_hash_table_lookup(c->policy_sizes, policy));
-    if (note->policies->len == g_hash_table_size(c->policy_sizes))
-        g_ptr_array_set_size(note->policies, 0);
     if (spans_points)
         note->where = common_point(runs);
+    note->runs = g_hash_table_size(runs);
+    note->of_runs = count_runs_in_scope(c, note);
+    if (note->policies->len == g_hash_table_size(c->policies))
+        g_ptr_array_set_size(note->policies, 0);
 }
 
 GPtrArray *analysis_notes_collect(analysis_results *results, const char *ids)
 {
     g_autoptr(GHashTable) runs = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, g_free);
-    g_autoptr(GHashTable) policy_sizes = g_hash_table_new(NULL, NULL);
+    g_autoptr(GHashTable) policies = g_hash_table_new(NULL, NULL);
     g_autoptr(GHashTable) runs_of_note = g_hash_table_new_full(NULL, NULL, NULL,
                                                                (GDestroyNotify)g_hash_table_unref);
-    note_collector c = {results, runs, policy_sizes, analysis_notes_new(), runs_of_note};
+    note_collector c = {results, runs, policies, analysis_notes_new(), runs_of_note};
     read_noted_runs(&c, ids);
     collect_recorded(&c, ids);
     collect_older(&c, ids);

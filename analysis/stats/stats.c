@@ -117,6 +117,8 @@ static bool is_enough(const analysis_sample *s, double level)
 analysis_interval analysis_mean_interval(const analysis_sample *s, double level)
 {
     analysis_interval i = analysis_skewed_interval(s, level);
+    if (s->ceiling > 0)
+        i.high = fmin(i.high, fmax(s->ceiling, s->most));
     return !is_enough(s, level) ? (analysis_interval){.known = false}
          : (analysis_interval){true, s->negative ? i.low : fmax(i.low, 0), i.high};
 }

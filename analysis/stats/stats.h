@@ -17,6 +17,7 @@ typedef struct analysis_sample {
     double mean, sd;            /* sd: standard deviation, over n - 1; 0 if n < 2 */
     double skewness;            /* adjusted Fisher-Pearson coefficient; 0 if it is undefined */
     double least, most;         /* the range of the values; 0 without values */
+    double ceiling;             /* what no value can exceed, if the caller sets it; 0: none */
     bool negative;              /* any value is below 0 */
 } analysis_sample;
 
@@ -35,7 +36,7 @@ analysis_sample analysis_sample_of_known(const double *x, size_t n);
 size_t analysis_fewest_runs(double level);
 /* The interval of a mean as readers see it. Unknown if there are fewer runs than
  * analysis_fewest_runs, or if their values are the same. The lower end is not below 0 unless a
- * value is. */
+ * value is, and the upper end is not above the ceiling. */
 analysis_interval analysis_mean_interval(const analysis_sample *s, double level);
 /* Are both sides of the interval of similar length? Then one number after "±" is enough. */
 bool analysis_interval_even(const analysis_interval *interval, double mean);

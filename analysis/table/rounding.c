@@ -103,7 +103,9 @@ char *analysis_interval_sides(const analysis_interval *i, double mean, double by
         up = down = longer = digit;
     g_autofree char *a = interval_side_text(up, longer, mean / by);
     g_autofree char *b = interval_side_text(down, longer, mean / by);
-    return analysis_interval_even(i, mean) || strcmp(a, b) == 0
+    /* An interval that was cut at 1 would seem to exceed it, if both sides had the longer one. */
+    const bool is_cut = i->high == 1 && up < down;
+    return (analysis_interval_even(i, mean) && !is_cut) || strcmp(a, b) == 0
         ? g_strconcat(marks->even, up > down ? a : b, NULL)
         : g_strconcat(marks->up, a, marks->down, b, marks->end, NULL);
 }
