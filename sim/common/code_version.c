@@ -5,4 +5,5 @@
 #include "version.h"
 
 const char sim_code_version[] = SIM_CODE_VERSION;
+const char sim_code_sources[] = SIM_CODE_SOURCES;
 const char sim_protocol_sha256[] = SIM_PROTOCOL_SHA256;

@@ -8,5 +8,7 @@
 
 /* Of the protocol library, the models, the engine and the scenario parser. */
 extern const char sim_code_version[];
+/* The files of that hash, as patterns relative to the checkout, separated by blanks. */
+extern const char sim_code_sources[];
 /* Of the protocol library alone. */
 extern const char sim_protocol_sha256[];

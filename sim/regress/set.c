@@ -22,6 +22,7 @@ static void regress_case_free(gpointer p)
 {
     sim_regress_case *c = p;
     g_free(c->label);
+    g_free(c->policy);
     sim_plan_free(c->plan);
     g_free(c->skipped);
     g_strfreev(c->options);
@@ -180,7 +181,7 @@ static sim_regress_case *add_regress_case(const set_reader *s, const char *polic
                                                SIM_REGRESS_GROUP "] has `%s` twice", s->item->file,
                                                label));
     sim_regress_case *c = g_new0(sim_regress_case, 1);
-    *c = (sim_regress_case){.label = g_strdup(label), .plan = plan,
+    *c = (sim_regress_case){.label = g_strdup(label), .policy = g_strdup(policy), .plan = plan,
                             .options = repeating_options(policy, s->overrides)};
     g_ptr_array_add(s->item->cases, c);
     return c;
