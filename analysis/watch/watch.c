@@ -60,6 +60,15 @@ static const char *watched_label(const analysis_subject *t, int64_t run_id, cons
                           loss ? ", " : "", loss ? loss : "");
 }
 
+/* Returns the title of the page, with the replication if all runs have the same. */
+static const char *watched_title(const analysis_subject *t, const analysis_watch_options *options)
+{
+    g_autofree char *replication = analysis_text(t->results,
+        "SELECT iif(count(DISTINCT replication) = 1, ', replication ' || min(replication), '')"
+        " FROM run WHERE run_id IN (%s)", t->ids);
+    return analysis_print("%s%s", options->title, replication ? replication : "");
+}
+
 /* The still picture has only the losses of these runs, so its caption adds the means over their
  * replications. The result is HTML; g_free. */
 static char *still_losses(const analysis_subject *t, const analysis_watch_options *options)
@@ -140,7 +149,8 @@ char *analysis_watch(analysis_results *r, const GArray *run_ids,
         subject, analysis_figure_find("loads"), NULL, error) : NULL;
     if (!still)
         return NULL;
-    g_autofree char *data = data_of(subject, options), *title = analysis_html(options->title);
+    g_autofree char *data = data_of(subject, options);
+    g_autofree char *title = analysis_html(watched_title(subject, options));
     g_autofree char *note = analysis_html(options->note);
     g_autofree char *losses = still_losses(subject, options);
     if (!analysis_queries_succeeded(error))
