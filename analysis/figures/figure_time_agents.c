@@ -206,39 +206,80 @@ static GArray *downsample(const series *s, const analysis_agent_samples *agent)
     return points;
 }
 
-/* For a lane, the block also has the corners of the steps, so that the area can be filled. */
-int analysis_time_put_samples(analysis_plot *p, const series *s, const agents *a, guint g, guint i,
-                              double *most)
+static void add_point(GArray *rows, double t_s, double value)
 {
-    const analysis_agent_samples *agent = analysis_time_agent(a, g, i);
-    analysis_plot_block(p, a->names->pdata[i],
-                        s->lanes ? "time-s value, with corners" : "time-s value");
+    g_array_append_vals(rows, &(point){t_s, value}, 1);
+}
+
+/* Returns the rows of an agent's data block; `agent` may be NULL. For a lane, they include the
+ * corners of the steps, so that the area can be filled. *samples: their number without those
+ * corners, or 0 if none has a value. */
+static GArray *rows_of_agent(const series *s, const analysis_agent_samples *agent, int *samples)
+{
+    GArray *rows = g_array_new(FALSE, FALSE, sizeof(point));
+    *samples = 0;
     if (!agent)
-        return 0;
+        return rows;
     g_autoptr(GArray) points = downsample(s, agent);
-    int rows = 0;
     double x = 0, y = 0, step = 0;
-    bool any = false;
     ANALYSIS_EACH_IN(const point, next, points) {
-        double before = y;
         const double end_s = service_end_s(agent, x, next->t_s);
-        if (!s->lanes && rows > 0 && end_s > x)
-            analysis_plot_numbers(p, (double[]){end_s, 0}, 2);
+        if (!s->lanes && rows->len > 0 && end_s > x)
+            add_point(rows, end_s, 0);
+        if (s->lanes && rows->len > 0 && next->value != y)
+            add_point(rows, next->t_s, y);
         step = next->t_s - x;
         x = next->t_s;
         y = next->value;
-        if (s->lanes && rows > 0 && y != before)
-            analysis_plot_numbers(p, (double[]){x, before}, 2);
-        analysis_plot_numbers(p, (double[]){x, y}, 2);
-        *most = fmax(*most, y);
-        any = any || !isnan(y);
-        rows++;
+        add_point(rows, x, y);
+        *samples = isnan(y) ? *samples : (int)points->len;
     }
     /* The last value holds until the next sample, or else for as long as the one before. */
-    const analysis_load_sample *samples = (const void *)agent->samples->data;
-    if (rows > 0 && samples[agent->samples->len - 1].t_s > s->to_s)
+    const analysis_load_sample *all = (const void *)agent->samples->data;
+    if (points->len > 0 && all[agent->samples->len - 1].t_s > s->to_s)
         step = INFINITY;
-    if ((rows > 1 || isinf(step)) && x < s->to_s)
-        analysis_plot_numbers(p, (double[]){fmin(x + step, s->to_s), y}, 2);
-    return any ? rows : 0;
+    if ((points->len > 1 || isinf(step)) && x < s->to_s)
+        add_point(rows, fmin(x + step, s->to_s), y);
+    return rows;
+}
+
+int analysis_time_put_samples(analysis_plot *p, const series *s, const agents *a, guint g, guint i,
+                              double *most)
+{
+    analysis_plot_block(p, a->names->pdata[i],
+                        s->lanes ? "time-s value, with corners" : "time-s value");
+    int samples;
+    g_autoptr(GArray) rows = rows_of_agent(s, analysis_time_agent(a, g, i), &samples);
+    ANALYSIS_EACH_IN(const point, row, rows) {
+        analysis_plot_numbers(p, (double[]){row->t_s, row->value}, 2);
+        *most = fmax(*most, row->value);
+    }
+    return samples;
+}
+
+/* Moves each of the rows by `by` if the step line `other` has its value at its time. Zero stays,
+ * because half of a band would lie below the axis. */
+static void shift_where_equal(const GArray *rows, const GArray *other, double by, GArray *shifts)
+{
+    guint next = 0;
+    for (guint k = 0; k < rows->len; k++) {
+        const point *own = &g_array_index(rows, point, k);
+        while (next < other->len && g_array_index(other, point, next).t_s <= own->t_s)
+            next++;
+        if (next > 0 && own->value > 0 && g_array_index(other, point, next - 1).value == own->value)
+            g_array_index(shifts, double, k) += by;
+    }
+}
+
+GArray *analysis_time_shifts(const series *s, const agents *a, guint g, guint i)
+{
+    int samples;
+    g_autoptr(GArray) rows = rows_of_agent(s, analysis_time_agent(a, g, i), &samples);
+    GArray *shifts = g_array_set_size(g_array_new(FALSE, TRUE, sizeof(double)), rows->len);
+    for (guint k = 0; k < a->names->len; k++)
+        if (k != i && a->named[k]) {
+            g_autoptr(GArray) other = rows_of_agent(s, analysis_time_agent(a, g, k), &samples);
+            shift_where_equal(rows, other, k < i ? -0.5 : 0.5, shifts);
+        }
+    return shifts;
 }

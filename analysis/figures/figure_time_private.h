@@ -61,6 +61,9 @@ double analysis_time_bucket_s(const series *s, const analysis_agent_samples *age
  * number of samples. */
 int analysis_time_put_samples(analysis_plot *p, const series *s, const agents *a, guint g, guint i,
                               double *most);
+/* Named agents with the same value are drawn side by side. For each row of that data block, returns
+ * the number of line widths (double) by which agent i moves up. g_array_unref. */
+GArray *analysis_time_shifts(const series *s, const agents *a, guint g, guint i);
 
 /* ---- figure_time_lanes.c ------------------------------------------------------------------ */
 

@@ -67,7 +67,7 @@ class Page {
             ['dot', '', run.bypassed ? 'a node'
                 : 'a node: the larger, the more traffic in the current block of 10 s, such as 20 s to 30 s']);
         const cells = this.legend(run.run.fluid[0] ? ['', '', 'losses are not marked in fluid mode']
-            : ['dot', 'var(--lost)', 'a packet of it is dropped in this second'],
+            : ['dot', 'var(--lost)', 'it loses packets in this second'],
             ['dot hollow', '', (run.home.cell.length ? 'it is at home and needs no agent, or ' : '') + 'it has no agent' +
                 (run.rejected.node.length ? ', or it was rejected' : '') +
                 (run.unacknowledged.node.length ? ', or it has had no acknowledgement yet' : '') +

@@ -31,7 +31,7 @@ function readColours(data) {
 /* The colours of the figure `loads`. A bar shows one sample and overload is measured over 10 s, so all bars have one
  * colour, and overload is a band behind them. */
 function loadColour(data, isOverloaded) {
-    const {colour} = data.levels.find(level => (isOverloaded ? 1.2 : .6) <= (level.up_to ?? Infinity));
+    const {colour} = data.levels.find(level => (isOverloaded ? 1.2 : .9) <= (level.up_to ?? Infinity));
     return isOverloaded ? colour + '80' : colour;
 }
 
