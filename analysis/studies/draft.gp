@@ -1,6 +1,6 @@
 # The figure of draft.sh: loss against load, with 95 % confidence intervals. draft.sql writes the file `curves`.
 # SPDX-License-Identifier: GPL-3.0-or-later
-set terminal svg size 840,380 dynamic noenhanced font 'sans-serif,13' background '#ffffff'
+set terminal svg size 840,400 dynamic noenhanced font 'sans-serif,13' background '#ffffff'
 set output 'draft.svg'
 set border 3
 set xlabel 'load, %' offset 0, 0.7
@@ -19,11 +19,11 @@ set xtics offset 0, 0.3
 of(rank) = sprintf("< awk '$1 == %d' curves", rank)
 curve = 'using 2:3:4:5 with yerrorlines linewidth 1.5 pointsize 0.8'
 static = "pt 7 lc '#555555' title 'static DHAAD'"
-timer = "pt 5 lc '#d55e00' title 'timer reading'"
-update = "pt 9 lc '#0072b2' title 'update reading'"
+timer = "pt 5 lc '#d55e00' title 'decides on timers'"
+update = "pt 9 lc '#0072b2' title 'decides at Binding Updates'"
 
-set multiplot layout 1,3 margins 0.08, 0.99, 0.32, 0.89 spacing 0.03
-set key at graph 0, screen 0.17 left top
+set multiplot layout 1,3 margins 0.08, 0.99, 0.35, 0.9 spacing 0.03
+set key at graph 0, screen 0.21 left top
 set title 'the draft, without DAD' offset 0, -0.5
 plot of(1) @curve @static, of(4) @curve @timer, of(5) @curve @update
 
@@ -35,5 +35,6 @@ plot of(1) @curve @static, of(6) @curve @timer, of(7) @curve @update
 set title 'alternatives'
 plot of(1) @curve @static, \
      of(9) @curve pt 11 lc '#cc79a7' title 'assign:round-robin', \
-     of(8) @curve pt 13 lc '#009e73' title 'hybrid:tuned'
+     of(8) @curve pt 13 lc '#009e73' title 'hybrid:tuned', \
+     of(10) @curve pt 6 dt 2 lc '#000000' title 'fair'
 unset multiplot

@@ -37,7 +37,7 @@ try() {
         update) set=(-s home-link.dad=off -s policy.wait-for-update=on) ;;
         repaired) policies=hybrid:safe,hybrid:tuned ;;
         repaired-update) policies=hybrid:safe set=(-s policy.wait-for-update=on) ;;
-        round-robin) policies=assign:round-robin ;;
+        alternatives) policies=assign:round-robin,fair ;;
         fair) policies=fair ;;
     esac
     start_trial "$@"
@@ -75,7 +75,7 @@ try_count_branch() {
 for load in 60 70 80 90 100 110; do
     try_network unchanged $load
     try timer unchanged $load
-    try round-robin unchanged $load
+    try alternatives unchanged $load
 done
 try timer-dad unchanged 80
 try update-dad unchanged 80
@@ -94,7 +94,7 @@ vary 'advertisements every 10 to 30 s' -s 'home-agents.ra-min-interval=10 s'
 
 # Agents join an idle network after all nodes have registered. The first minute of traffic is measured.
 surge=(-s 'traffic.start=180 s' -s 'scenario.duration=240 s')
-try_count_branch unchanged 80
+try_count_branch "unchanged, first $runs_of_rows replications" 80
 try_count_branch 'surge, 2 agents joined late' 80 "${surge[@]}" -s 'home-agent ha3-ha4.join=20 s'
 try_count_branch 'surge, 4 agents joined late' 80 "${surge[@]}" -s 'home-agent ha1-ha4.join=20 s'
 try_count_branch 'sessions of 90 s' 50 -s 'mobile-nodes.session-length=90 s'

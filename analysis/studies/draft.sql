@@ -11,7 +11,8 @@ INSERT INTO variant VALUES
     (6, 'repaired', 'hybrid:safe', '`hybrid:safe`'),
     (7, 'repaired-update', 'hybrid:safe', '`hybrid:safe`, update reading'),
     (8, 'repaired', 'hybrid:tuned', '`hybrid:tuned`'),
-    (9, 'round-robin', 'assign:round-robin', '`assign:round-robin`');
+    (9, 'alternatives', 'assign:round-robin', '`assign:round-robin`'),
+    (10, 'alternatives', 'fair:safe', '`fair`');
 
 -- `factor` converts a metric to the unit of its heading.
 CREATE TABLE shown(place INTEGER, metric TEXT, heading TEXT, factor REAL, format TEXT);
