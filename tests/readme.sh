@@ -13,11 +13,13 @@
 # BINARY as `mip6sim`.
 #
 # To save time, commands make two replications at most. They make all if their output is shown, if they have --out
-# (later commands may need the runs), if they lead to pictures that are being rewritten, and with THOROUGH set, as in
-# `make check-long`.
+# (later commands may need the runs), if their page has pictures, and with THOROUGH set, as in `make check-long`.
+#
+# No table or picture may come from runs with a warning that the page does not explain. Commands that simulate therefore
+# run without --quiet, and must print exactly the warnings with which they are marked.
 #
 #   # exits N                     at the end of a command: it must exit with N, not 0
-#   # warns                       at the end of a command: it must warn of a weakness of an approximation; no other may
+#   # warns: ID...                at the end of a command: it prints these warnings, and the text names each as `ID`
 #   Save it as `FILE`             in the text: the next block becomes FILE
 #   Add this to `FILE`            the next block is appended to it
 #
@@ -36,7 +38,7 @@ chmod a+rx "$work"
 pages=("$@")
 folders=(README.md docs proto)
 [ -n "${INSTALLED:-}" ] || folders+=(sim models analysis scenarios tests results/README.md)
-[ $# -gt 0 ] || mapfile -t pages < <(find "${folders[@]}" -name '*.md' | sort)
+[ $# -gt 0 ] || mapfile -t pages < <(find "${folders[@]}" -name '*.md' | LC_ALL=C sort)
 
 # ---- code fences ----------------------------------------------------------------------------
 
@@ -149,19 +151,46 @@ output_is_shown() {
     [ "$(awk -v from="$1" 'FNR > from && /^```(sh|output)$/ {print; exit}' "$top/$page")" = '```output' ]
 }
 
-# The identifiers of the notes on weaknesses of approximations, as they are printed.
-WEAKNESS="\\[($(sed -n 's/^\[\(.*\)\]$/\1/p' "$tests/../analysis/notes/approximations.ini" | paste -sd '|'))]"
+# The identifiers of all notes that are more than a diagnosis, as they are printed.
+awk '/^\[/ {id = $0} /^severity = (warning|invalid)/ {print id}' "$tests"/../analysis/notes/*.ini >"$work/warnings"
 
-# warns_as_marked COMMAND: its output has the warning about an approximation if, and only if, the command is marked.
-warns_as_marked() {
-    local marked=0 warned=0
-    [[ $1 != *'# warns' ]] || marked=1
-    ! grep -aqE "$WEAKNESS" "$work/log" || warned=1
-    [ $marked = $warned ]
+# check_warnings LINE COMMAND: compares the warnings in its output with its mark.
+check_warnings() {
+    local marked warned id
+    marked=$(sed -n 's/.*# warns: //p' <<<"$2" | xargs -rn1 | sort | xargs)
+    warned=$({ grep -aoFf "$work/warnings" "$work/log" || true; } | tr -d '[]' | sort -u | xargs)
+    if [ "$marked" != "$warned" ]; then
+        echo "$page:$1: the warnings are \"$warned\", but \`# warns:\` expects \"$marked\": $2"
+        grep -aFf "$work/warnings" "$work/log"
+        return 1
+    fi
+    for id in $marked; do
+        grep -qF "\`$id\`" "$top/$page" || { echo "$page:$1: the text does not explain \`$id\`"; return 1; }
+    done
+}
+
+# Several pages compare policies in the demo's scenario, which takes most of their time. The first such results file is
+# kept. The later ones start with its runs of their policies, but without a record of its command.
+demo_file_of() { sed -nE '/--set| -s /!s/.*mip6sim compare uneven .*--out ([^ ]+).*/\1/p' <<<"$1"; }
+reuse_demo_runs() {
+    local file others
+    file=$(demo_file_of "$1")
+    [ -n "$file" ] && [ ! -e "$file" ] && [ -e "$work/demo.db" ] && [ -z "${THOROUGH:-}${UPDATE:-}" ] || return 0
+    cp "$work/demo.db" "$file"
+    others=$(sqlite3 "$file" 'select run_id, policy from run' |
+        awk -F'[|:]' -v command="$1" '!index(command, $2) {print $1}' | paste -sd,)
+    sqlite3 "$file" "select 'delete from ' || t.name || iif(c.name = 'run_id', ' where run_id in ($others);', ';')
+        from sqlite_master t, pragma_table_info(t.name) c where t.type = 'table' and c.name in ('run_id', 'request_id')" |
+        sqlite3 -bail -cmd 'pragma synchronous = off' "$file"
+}
+keep_demo_runs() {
+    local file
+    file=$(demo_file_of "$1")
+    [ -z "$file" ] || [ -e "$work/demo.db" ] || cp "$file" "$work/demo.db"
 }
 
 try_commands() {
-    local line command want got
+    local line command aloud want got
     while IFS=$'\t' read -r line command; do
         case $command in
             'make '* | 'git clone'* | 'cd '* | 'man '*) continue ;;
@@ -171,22 +200,21 @@ try_commands() {
                 (cd "$top" && "$tests/excerpt.py" ${UPDATE:+--update} "$page" ${command#* } "$work/printed") || return 1
                 continue ;;
         esac
-        [ -n "${THOROUGH:-}${UPDATE:+$(pictures)}" ] || output_is_shown "$line" ||
+        [ -n "${THOROUGH:-}$(pictures)" ] || output_is_shown "$line" ||
             command=$(sed -E '/--out/!s/(--replications| -r) ([3-9]|[0-9]{2,})/\1 2/' <<<"$command")
         want=$(sed -nE 's/.*# exits ([0-9]+)$/\1/p' <<<"$command")
         got=0
-        run "$command" >"$work/log" 2>&1 || got=$?
+        aloud=$(sed -E '/mip6sim (run|compare|sweep|plan) /s/ (--quiet|-q)( |$)/\2/' <<<"$command")
+        reuse_demo_runs "$command" || return 1
+        run "$aloud" >"$work/log" 2>&1 || got=$?
         if [ "$got" != "${want:-0}" ]; then
             echo "$page:$line: exit $got, expected ${want:-0}: $command"
             tail -n 20 "$work/log"
             return 1
         fi
-        if ! warns_as_marked "$command"; then
-            echo "$page:$line: a command must warn of its approximation if, and only if, it ends in \`# warns\`: $command"
-            grep -aE "$WEAKNESS" "$work/log"
-            return 1
-        fi
-        cat "$work/log" >>"$work/printed"
+        check_warnings "$line" "$command" || return 1
+        keep_demo_runs "$command"
+        [ "$aloud" != "$command" ] || cat "$work/log" >>"$work/printed"
         tried=$((tried + 1))
     done < <(commands "$top/$page")
 }
