@@ -222,10 +222,23 @@ def listed(program: Program, topic: str, noun: str) -> str:
     return table((noun, "description"), rows)
 
 
+def policy_rows(program: Program) -> Iterable[Row]:
+    """Return a row for each policy, with what the descriptions of its profiles have in common."""
+    helps: dict[str, list[list[str]]] = {}
+    for entry in json.loads(program("list", "policies", "--json")):
+        name = re.sub(r":(literal|safe|tuned)$", "", entry["name"])
+        helps.setdefault(name, []).append(entry["help"].split("; "))
+    return ((name, "; ".join(part for part in texts[0] if all(part in text for text in texts)))
+            for name, texts in helps.items())
+
+
 def policies(program: Program) -> list[str]:
     return ["# Policies and redundancy systems",
             "[Policies](../policies.md) explains the rules, and which to choose.",
-            "## Policies", listed(program, "policies", "policy:profile"),
+            "## Policies", table(("policy", "description"), policy_rows(program)),
+            "The [profiles](../concepts.md#policies-and-profiles) `literal`, `safe` and `tuned` "
+            "follow a colon. They select the [defaults](keys.md#defaults-that-depend-on-the-policy) "
+            "of a policy's keys.",
             "## Redundancy systems", listed(program, "systems", "system")]
 
 
