@@ -212,7 +212,7 @@ try_commands() {
             tail -n 20 "$work/log"
             return 1
         fi
-        check_warnings "$line" "$command" || return 1
+        check_warnings "$line" "$command" || failed=1
         keep_demo_runs "$command"
         [ "$aloud" != "$command" ] || cat "$work/log" >>"$work/printed"
         tried=$((tried + 1))
