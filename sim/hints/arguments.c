@@ -52,9 +52,11 @@ const GOptionEntry *sim_hint_option_for(const sim_syntax *command, const char *w
         {text_matches("\\.db$", word) && strcmp(command->arguments, "FILE") == 0, "out"},
         {!is_file_word(word) && !text_matches("\\.\\w+$", word), "csv"},
     };
-    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++)
-        if (kinds[i].fits && sim_syntax_option(command, kinds[i].option))
-            return sim_syntax_option(command, kinds[i].option);
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        const GOptionEntry *option = sim_syntax_option(command, kinds[i].option);
+        if (kinds[i].fits && option && option->arg != G_OPTION_ARG_NONE)
+            return option;
+    }
     return NULL;
 }
 
@@ -162,7 +164,7 @@ static char *surplus_hint(const sim_command_line *line, guint first, guint file)
     if (repeats || option)
         return option_with_values(line->command, repeats ? before->option : option, words);
     const char *flag = first > 0 ? line->words[first - 1].text : "";
-    if (text_matches("^--(json|latex)$", flag))
+    if (text_matches("^--(json|csv|latex)$", flag))
         return g_strdup_printf("%s prints to standard output, so write %s > %s", flag, flag,
                                sim_cli_quote(word));
     if (strcmp(line->command->name, "export") == 0 && !g_str_has_suffix(word, ".db"))

@@ -44,7 +44,7 @@ static void doubt_value_of_flag(const sim_word *word)
     const char *name = word->option->long_name;
     if (g_regex_match_simple("^(true|yes|on|1)$", word->value, G_REGEX_CASELESS | G_REGEX_RAW, 0))
         return;
-    if (strcmp(name, "json") == 0 || strcmp(name, "latex") == 0)
+    if (strcmp(name, "json") == 0 || strcmp(name, "csv") == 0 || strcmp(name, "latex") == 0)
         WARN("--%s takes no value, and prints to standard output: write --%s > FILE", name, name);
     else
         WARN("--%s is on, since it takes no value and `%s` is ignored: write --%s alone, or omit "
