@@ -28,12 +28,3 @@ analysis_typical analysis_typical_of(analysis_results *results, const char *peer
                                      analysis_typical_scope scope);
 /* "the closest of 20 to the policies' mean loss", or "one of 20" if all are tied. */
 const char *analysis_typical_words(const analysis_typical *typical);
-
-/* SQL: the values that a row of `run` has for all swept keys, except those of policies. They come
- * from run_param if possible, since a comparison may reuse some of its runs from a sweep. */
-#define ANALYSIS_NETWORK_POINT \
-    "(SELECT ifnull(group_concat(key || value), '') FROM (SELECT key, value FROM run_param p" \
-    "  WHERE p.run_id = run.run_id AND key IN (SELECT key FROM sweep_point)" \
-    " UNION ALL SELECT key, value FROM sweep_point s WHERE s.run_id = run.run_id AND NOT EXISTS" \
-    "  (SELECT 1 FROM run_param p WHERE p.run_id = s.run_id AND p.key = s.key) ORDER BY key)" \
-    " WHERE key NOT GLOB 'policy.*' AND key NOT GLOB 'system.*')"

@@ -6,7 +6,8 @@
 #include "analysis/compare/compare_private.h"
 
 #define COLUMNS "policy,metric,unit,replications,mean,ci_low,ci_high,censored," \
-                "difference,difference_ci_low,difference_ci_high,p_holm,verdict,not_counted\n"
+                "difference,difference_ci_low,difference_ci_high,p_holm,verdict,not_counted," \
+                "policy_settings\n"
 
 /* These three append a comma and a field, which is empty for NULL or NAN. */
 static void put_csv_words(GString *out, const char *text)
@@ -68,6 +69,7 @@ static void put_csv_comparison(const analysis_comparison *c, const char *point, 
             put_csv_estimate(out, &cell->sample, &cell->interval);
             put_csv_value(out, cell->accuracy.lower_bound);
             put_csv_difference(c, m, policy, out);
+            put_csv_words(out, c->replacements ? c->replacements[policy] : NULL);
             g_string_append_c(out, '\n');
         }
 }

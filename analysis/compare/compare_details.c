@@ -37,7 +37,8 @@ static void put_difference_head(analysis_text_page *p, guint policy)
     const analysis_comparison *c = p->c;
     p->above = NULL;
     g_string_append_printf(p->out, "\n%sDifference of %s from %s%s\n\n",
-                           comparison_paint(p, "\033[1m"), c->policies[policy], c->policies[0],
+                           comparison_paint(p, "\033[1m"), analysis_policy_label(c, policy),
+                           analysis_policy_label(c, 0),
                            comparison_paint(p, "\033[0m"));
     g_autofree char *interval = g_strdup_printf("difference [%.4g %% CI]", 100 * c->level);
     analysis_put_row_label(p->out, "");
@@ -103,7 +104,7 @@ static void put_percentile_table(analysis_text_page *p)
     g_string_append_printf(p->out, "%*s%12s%12s%12s%12s\n", label, "", "p50", "p90", "p99",
                            "p99.9");
     for (guint i = 0; i < c->n_policies; i++) {
-        const char *name = c->policies[i];
+        const char *name = analysis_policy_label(c, i);
         g_string_append_printf(p->out, "%s%*s", name, label - (int)g_utf8_strlen(name, -1), "");
         for (int k = 0; k < ANALYSIS_PERCENTILES; k++) {
             const analysis_percentile *x = &c->delay[i][k];
@@ -125,7 +126,7 @@ static void put_cuts(analysis_text_page *p)
                            "(-: no steady state, or fewer than 50 samples)\n",
                            c->mser ? "" : ", not applied");
     for (guint i = 0; i < c->n_policies; i++) {
-        g_autoptr(GString) s = g_string_new(c->policies[i]);
+        g_autoptr(GString) s = g_string_new(analysis_policy_label(c, i));
         g_string_append_c(s, ':');
         for (guint k = 0; k < c->pairs->len && k < MOST; k++) {
             const analysis_pairing *x = g_ptr_array_index(c->pairs, k);

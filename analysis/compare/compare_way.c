@@ -124,7 +124,7 @@ void analysis_compare_way_text(const analysis_comparison *c, const analysis_styl
                                    "reference%s\n", style->colour ? "\033[1m" : "",
                                    style->colour ? "\033[0m" : "");
         any = true;
-        g_string_append_printf(out, "  %-*s", width, c->policies[k]);
+        g_string_append_printf(out, "  %-*s", width, analysis_policy_label(c, k));
         if (way.known)
             g_string_append_printf(out, "%7.1f %%", 100 * way.share);
         else if (way.busier)

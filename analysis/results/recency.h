@@ -13,10 +13,3 @@
 #define ANALYSIS_LAST_REQUEST \
     "(SELECT ifnull(max(request_id), 0) FROM request q WHERE q.run_id = run.run_id" \
     " AND command NOT NULL)"
-
-/* SQL: the source_sha256 with which each scenario was last requested, and a complete run_id of that
- * request. The hash is null if it is unknown. */
-#define ANALYSIS_LAST_SOURCES \
-    "SELECT ifnull(q.scenario, run.scenario) AS scenario, source_sha256, run_id," \
-    " max(ifnull(request_id, 1 << 62)) FROM run LEFT JOIN request q USING (run_id)" \
-    " WHERE status = 'complete' GROUP BY 1"

@@ -1,6 +1,6 @@
 /* Groups runs by version: that of the program, of the scenario, and of the files that it names,
  * such as a policy's. Each series of a policy program (programs.h) is a version of its own. Seeds
- * and the keys of a [sweep] do not count.
+ * and swept keys do not count, except for the keys of [policy].
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once

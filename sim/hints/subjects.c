@@ -91,7 +91,7 @@ const char *sim_hint_topic(const char *word, const GPtrArray *names)
 {
     if (g_regex_match_simple("^runs$|\\.db$", word, G_REGEX_RAW, 0))
         return "; to see the runs of a results file: sqlite3 -header DB 'SELECT * FROM "
-               "run_summary' (see `mip6sim help results`)";
+               "experiment_runs' (see `mip6sim help results`)";
     const char *other_topics = sim_nearest_is_plain(word, names) ? ""
         : " (`mip6sim list keys` explains scenario files, and `mip6sim help metrics` the results)";
     const subjects s = all_subjects();

@@ -28,7 +28,7 @@ typedef struct sim_record_table {
     const char *select;         /* SQL of a view; NULL for a table */
     /* A part of `select` that the view of an earlier release lacks; NULL if it is unchanged. */
     const char *newest_part;
-    /* All columns except run_id, which every table has. Ends with an unnamed column. */
+    /* All columns except run_id. Ends with an unnamed column. */
     const sim_record_column *columns;
     size_t row_size;            /* size of the row's struct; 0: rows.c does not write this table */
     /* Primary key of a row within its run; NULL: see `index`. */
@@ -36,6 +36,7 @@ typedef struct sim_record_table {
     const char *made;           /* SQL of a generated column, which comes last; or NULL */
     /* Column of an index, besides run_id; NULL: the index has only run_id. */
     const char *index;
+    bool is_of_commands;        /* its rows describe commands, and have no run_id */
 } sim_record_table;
 
 const sim_record_table *sim_record_table_of(sim_table table);

@@ -9,6 +9,7 @@
 typedef struct sim_planner_progress {
     const capacity_request *request;
     int jobs;                   /* runs at a time */
+    char *const *sets;          /* values of --set; may be NULL */
     int code;                   /* exit code of the latest batch */
     sim_outlook outlook;        /* of the current search */
     const capacity_round *round;        /* the current one */

@@ -101,7 +101,7 @@ bool sim_planner_run(void *progress, const capacity_round *round, GArray *run_id
     g_autofree char *title = round_title(round);
     const sim_batch batch = {.out = round->out, .jobs = x->jobs, .what = title, .progress = true,
                              .outlook = &x->outlook, .at_work = tell_long, .user = x,
-                             .command = "plan"};
+                             .command = "plan", .sets = x->sets};
     const size_t made = x->outlook.made;
     x->outlook.later = round->later;
     x->code = sim_batch_run(&batch, (const sim_task *)(const void *)round->tasks->data,

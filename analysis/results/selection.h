@@ -1,0 +1,41 @@
+/* The experiments that a reader shows, as its output names them.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/results/adding_up.h"
+
+/* Texts are interned. */
+typedef struct analysis_selection {
+    GArray *run_ids;            /* int64_t, by policy */
+    GPtrArray *policies;        /* labels, the baseline first */
+    GArray *numbers;            /* int64_t: the experiments that the runs come from */
+    GPtrArray *sets;            /* their values of --set, each once */
+    GHashTable *replacements;   /* see analysis_replacing_settings */
+    const char *swept;          /* their swept keys, each between line feeds */
+    const char *code;           /* the code version of the last of them */
+    const char *name;           /* "experiment 7", or "experiments 2,7" */
+    const char *line;           /* `name`, its command line, and what else the user should know */
+    bool is_one_table;          /* its runs are those of one `run`, `compare` or `sweep` */
+    bool is_only;               /* it is complete, and the file has no other experiment */
+} analysis_selection;
+
+/* commands: all that could have been selected. */
+analysis_selection *analysis_selection_new(analysis_results *results, const GPtrArray *commands,
+                                           const analysis_table *table);
+void analysis_selection_free(analysis_selection *selection);
+/* Makes it results->selection, which then owns it. A reused run belongs to several sweeps, so the
+ * table sweep_point of this connection is limited to the selection's keys. Call this once. */
+void analysis_selection_apply(analysis_results *results, analysis_selection *selection);
+
+/* The following functions refer to results->selection, which may be NULL. */
+
+/* Are the runs known to differ only by policy, random numbers and swept keys? */
+bool analysis_is_one_table(const analysis_results *results);
+/* If a later `run` has replaced this policy: the keys in which it differs from the policy that it
+ * replaced, as "policy.light=50 %". Otherwise NULL. */
+const char *analysis_replacing_settings(const analysis_results *results, const char *policy);
+/* "experiment 7 with traffic.load=50 %", or NULL. Do not free it. */
+const char *analysis_selection_origin(const analysis_results *results);
+/* Sorts labels of policies as the selection does. */
+void analysis_sort_as_selected(const analysis_results *results, GPtrArray *labels);

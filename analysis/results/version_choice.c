@@ -1,0 +1,157 @@
+/* See version_choice.h. SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "analysis/results/version_choice.h"
+
+#include "analysis/results/versions.h"
+
+static guint count_run_versions(analysis_results *r, const GArray *run_ids)
+{
+    g_autofree char *ids = analysis_ids(run_ids);
+    g_autoptr(GArray) versions = analysis_versions(r, ids);
+    g_autoptr(GHashTable) distinct = g_hash_table_new(g_int64_hash, g_int64_equal);
+    ANALYSIS_EACH_IN(analysis_version, v, versions)
+        g_hash_table_add(distinct, &v->version);
+    return g_hash_table_size(distinct);
+}
+
+static bool is_network_setting(const char *setting)
+{
+    static const char *const others[] = {
+        "policy.", "system.", "record.", "scenario.seed", "scenario.traffic-seed",
+        "scenario.decision-seed", "scenario.replications"};
+    for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
+        if (g_str_has_prefix(setting, others[i]))
+            return false;
+    return *setting != '\0';
+}
+
+static bool names_network_key(const char *lines)
+{
+    g_auto(GStrv) settings = g_strsplit(lines, "\n", -1);
+    for (char **setting = settings; *setting; setting++)
+        if (is_network_setting(*setting))
+            return true;
+    return false;
+}
+
+/* Did the command run the network that its file describes? */
+static bool runs_network_of_file(const analysis_command *c)
+{
+    return c->name && !analysis_is_command(c, "plan") && !names_network_key(c->sets) &&
+           !names_network_key(c->swept);
+}
+
+/* The requests that were made with the scenario file of `last`, as that command read it. */
+static GPtrArray *requests_of_same_file(const GPtrArray *requests, const analysis_command *last)
+{
+    GPtrArray *own = g_ptr_array_new();
+    ANALYSIS_EACH(analysis_request, x, requests)
+        if (x->command->scenario == last->scenario && x->command->source == last->source)
+            g_ptr_array_add(own, x);
+    return own;
+}
+
+/* The requests of `of_file` whose commands changed nothing in the network, and all other requests
+ * that have the same network, such as a point of a sweep. */
+static GPtrArray *requests_of_own_network(analysis_results *r, const GPtrArray *requests,
+                                          const GPtrArray *of_file)
+{
+    g_autoptr(GHashTable) plain = g_hash_table_new(NULL, NULL);
+    const analysis_request *example = NULL;
+    ANALYSIS_EACH(analysis_request, x, of_file)
+        if (runs_network_of_file(x->command)) {
+            g_hash_table_add(plain, x);
+            example = x;
+        }
+    GPtrArray *own = g_ptr_array_new();
+    if (!example)
+        return own;
+    const char *network = analysis_settings_of(r, example->run_id)->network;
+    ANALYSIS_EACH(analysis_request, x, requests) {
+        const analysis_command *c = x->command;
+        /* A command of release 1.2.0 has no command line, and may have had any --set. */
+        const bool is_plain = c->line && g_hash_table_contains(plain, x);
+        if (is_plain || (c->scenario == example->command->scenario &&
+                         c->inputs == example->command->inputs &&
+                         analysis_settings_of(r, x->run_id)->network == network))
+            g_ptr_array_add(own, x);
+    }
+    return own;
+}
+
+/* Replaces the requests by `part` if that has several versions, and returns true in that case. */
+static bool narrow_to_versions(analysis_results *r, GPtrArray *requests, GPtrArray *part)
+{
+    g_autoptr(GArray) ids = analysis_requested_ids(part);
+    if (count_run_versions(r, ids) < 2)
+        return false;
+    g_ptr_array_set_size(requests, 0);
+    g_ptr_array_extend(requests, part, NULL, NULL);
+    return true;
+}
+
+void analysis_keep_versions(analysis_results *r, const analysis_choice_options *o,
+                            bool prefers_current, GPtrArray *requests)
+{
+    g_autoptr(GPtrArray) labels = g_ptr_array_new();
+    ANALYSIS_EACH(const analysis_request, x, requests)
+        if (!g_ptr_array_find(labels, x->at[ANALYSIS_AT_POLICY], NULL))
+            g_ptr_array_add(labels, (gpointer)x->at[ANALYSIS_AT_POLICY]);
+    const char *policy = analysis_find_policy(labels, o->versions);
+    if (!policy)
+        return;
+    guint kept = 0;
+    ANALYSIS_EACH(analysis_request, x, requests)
+        if (x->at[ANALYSIS_AT_POLICY] == policy)
+            requests->pdata[kept++] = x;
+    g_ptr_array_set_size(requests, (gint)kept);
+    const analysis_command *last = ((const analysis_request *)requests->pdata[kept - 1])->command;
+    if (!prefers_current || !last->source)
+        return;
+    g_autoptr(GPtrArray) of_file = requests_of_same_file(requests, last);
+    g_autoptr(GPtrArray) of_network = requests_of_own_network(r, requests, of_file);
+    if (!narrow_to_versions(r, requests, of_network))
+        narrow_to_versions(r, requests, of_file);
+}
+
+/* SQL: the last run of each version and replication, if all versions at its point have that
+ * replication. The argument is a JSON array of [run_id, version]. Points with a single version
+ * count only if there are no others. */
+#define PAIRED_VERSIONS \
+    "WITH own AS (SELECT max(run_id) AS run_id, min(run_id) AS first, j.value ->> 1 AS version," \
+    "  " ANALYSIS_NETWORK_POINT " AS point, " ANALYSIS_REPLICATION " AS seeds" \
+    "  FROM json_each('[%s]') j JOIN run ON run_id = j.value ->> 0 GROUP BY 3, 4, 5)," \
+    " at_point AS (SELECT point, count(DISTINCT version) AS n FROM own GROUP BY 1)," \
+    " counted AS (SELECT *, count(*) OVER (PARTITION BY point, seeds) AS sharing," \
+    "  min(first) OVER (PARTITION BY version) AS age FROM own JOIN at_point USING (point))" \
+    " SELECT run_id FROM counted WHERE sharing = n" \
+    "  AND (n > 1 OR (SELECT max(n) FROM at_point) = 1) ORDER BY age, run_id"
+
+GArray *analysis_paired_versions(analysis_results *r, const GArray *run_ids, const char *policy,
+                                 GError **error)
+{
+    g_autofree char *all = analysis_ids(run_ids);
+    g_autoptr(GPtrArray) labels = analysis_texts(r, "SELECT DISTINCT policy FROM run"
+                                                    " WHERE run_id IN (%s)", all);
+    const char *label = analysis_find_policy(labels, policy);
+    if (!label) {
+        analysis_bad(error, "%s: has no complete run of `%s`", r->path, policy);
+        return NULL;
+    }
+    g_autofree char *ids = analysis_text(r, "SELECT group_concat(run_id) FROM run WHERE run_id IN"
+                                            " (%s) AND policy = %s", all, analysis_sql_text(label));
+    g_autoptr(GArray) versions = analysis_versions(r, ids ? ids : "");
+    g_autoptr(GString) list = g_string_new(NULL);
+    ANALYSIS_EACH_IN(const analysis_version, v, versions)
+        g_string_append_printf(list, "%s[%" G_GINT64_FORMAT ", %" G_GINT64_FORMAT "]",
+                               list->len > 0 ? ", " : "", v->run_id, v->version);
+    g_autoptr(GArray) paired = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, 0, PAIRED_VERSIONS, list->str);
+    while (analysis_row(r, s))
+        g_array_append_val(paired, (int64_t){sqlite3_column_int64(s, 0)});
+    if (count_run_versions(r, paired) >= 2)
+        return g_steal_pointer(&paired);
+    analysis_bad(error, "%s: has no two versions of `%s` with a common replication", r->path,
+                 label);
+    return NULL;
+}
