@@ -10,12 +10,13 @@ typedef struct analysis_selection {
     GArray *run_ids;            /* int64_t, by policy */
     GPtrArray *policies;        /* labels, the baseline first */
     GArray *numbers;            /* int64_t: the experiments that the runs come from */
-    GPtrArray *sets;            /* their values of --set, each once */
+    GPtrArray *sets;            /* for each of them: its values of --set, as in analysis_command */
     GHashTable *replacements;   /* see analysis_replacing_settings */
     const char *swept;          /* their swept keys, each between line feeds */
     const char *code;           /* the code version of the last of them */
     const char *name;           /* "experiment 7", or "experiments 2,7" */
     const char *line;           /* `name`, its command line, and what else the user should know */
+    bool has_later_run;         /* a `run` has joined a comparison */
     bool is_one_table;          /* its runs are those of one `run`, `compare` or `sweep` */
     bool is_only;               /* it is complete, and the file has no other experiment */
 } analysis_selection;
@@ -35,7 +36,9 @@ bool analysis_is_one_table(const analysis_results *results);
 /* If a later `run` has replaced this policy: the keys in which it differs from the policy that it
  * replaced, as "policy.light=50 %". Otherwise NULL. */
 const char *analysis_replacing_settings(const analysis_results *results, const char *policy);
-/* "experiment 7 with traffic.load=50 %", or NULL. Do not free it. */
+/* The values of --set that all selected experiments have, as "KEY=VALUE"; interned. */
+GPtrArray *analysis_common_sets(const analysis_results *results);
+/* "experiments 2,7 with traffic.load=50 % (7 with policy.light=5 %)", or NULL. Do not free it. */
 const char *analysis_selection_origin(const analysis_results *results);
 /* Sorts labels of policies as the selection does. */
 void analysis_sort_as_selected(const analysis_results *results, GPtrArray *labels);
