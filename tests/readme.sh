@@ -151,14 +151,19 @@ output_is_shown() {
     [ "$(awk -v from="$1" 'FNR > from && /^```(sh|output)$/ {print; exit}' "$top/$page")" = '```output' ]
 }
 
-# The identifiers of all notes that are more than a diagnosis, as they are printed.
-awk '/^\[/ {id = $0} /^severity = (warning|invalid)/ {print id}' "$tests"/../analysis/notes/*.ini >"$work/warnings"
+# The identifiers of the warnings, as they are printed. `fluid-mode` only names the approximation that was asked for.
+awk '/^\[/ {id = $0} /^severity = (warning|invalid)/ && id != "[fluid-mode]" {print id}' \
+    "$tests"/../analysis/notes/*.ini >"$work/warnings"
 
-# check_warnings LINE COMMAND: compares the warnings in its output with its mark.
+# check_warnings LINE COMMAND: compares the warnings in its output with its mark. A command that only reads a results
+# file may also repeat those that the page has marked before, which are in $explained.
 check_warnings() {
-    local marked warned id
+    local marked repeatable='' warned id
     marked=$(sed -n 's/.*# warns: //p' <<<"$2" | xargs -rn1 | sort | xargs)
-    warned=$({ grep -aoFf "$work/warnings" "$work/log" || true; } | tr -d '[]' | sort -u | xargs)
+    [[ ! $2 =~ mip6sim\ [a-z]+\ [^\ ]+\.db ]] || [ -n "$marked" ] || repeatable=$explained
+    warned=$({ grep -aoFf "$work/warnings" "$work/log" || true; } | tr -d '[]' | sort -u |
+        awk -v skip=" $repeatable " '!index(skip, " " $0 " ")' | xargs)
+    explained+=" $marked"
     if [ "$marked" != "$warned" ]; then
         echo "$page:$1: the warnings are \"$warned\", but \`# warns:\` expects \"$marked\": $2"
         grep -aFf "$work/warnings" "$work/log"
@@ -190,7 +195,7 @@ keep_demo_runs() {
 }
 
 try_commands() {
-    local line command aloud want got
+    local line command aloud want got explained=''
     while IFS=$'\t' read -r line command; do
         case $command in
             'make '* | 'git clone'* | 'cd '* | 'man '*) continue ;;
