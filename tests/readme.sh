@@ -178,15 +178,15 @@ check_warnings() {
 # kept. The later ones start with its runs of their policies, but without a record of its command.
 demo_file_of() { sed -nE '/--set| -s /!s/.*mip6sim compare uneven .*--out ([^ ]+).*/\1/p' <<<"$1"; }
 reuse_demo_runs() {
-    local file others
+    local file others deletions
     file=$(demo_file_of "$1")
     [ -n "$file" ] && [ ! -e "$file" ] && [ -e "$work/demo.db" ] && [ -z "${THOROUGH:-}${UPDATE:-}" ] || return 0
     cp "$work/demo.db" "$file"
     others=$(sqlite3 "$file" 'select run_id, policy from run' |
         awk -F'[|:]' -v command="$1" '!index(command, $2) {print $1}' | paste -sd,)
-    sqlite3 "$file" "select 'delete from ' || t.name || iif(c.name = 'run_id', ' where run_id in ($others);', ';')
-        from sqlite_master t, pragma_table_info(t.name) c where t.type = 'table' and c.name in ('run_id', 'request_id')" |
-        sqlite3 -bail -cmd 'pragma synchronous = off' "$file"
+    deletions=$(sqlite3 "$file" "select 'delete from ' || t.name || iif(c.name = 'run_id', ' where run_id in ($others);', ';')
+        from sqlite_master t, pragma_table_info(t.name) c where t.type = 'table' and c.name in ('run_id', 'request_id')")
+    sqlite3 -bail "$file" "begin; $deletions commit"
 }
 keep_demo_runs() {
     local file
