@@ -237,8 +237,8 @@ def policies(program: Program) -> list[str]:
             "[Policies](../policies.md) explains the rules, and which to choose.",
             "## Policies", table(("policy", "description"), policy_rows(program)),
             "The [profiles](../concepts.md#policies-and-profiles) `literal`, `safe` and `tuned` "
-            "follow a colon. They select the [defaults](keys.md#defaults-that-depend-on-the-policy) "
-            "of a policy's keys.",
+            "follow a colon. They select the "
+            "[defaults](keys.md#defaults-that-depend-on-the-policy) of a policy's keys.",
             "## Redundancy systems", listed(program, "systems", "system")]
 
 
