@@ -73,6 +73,13 @@ static bool sweep_explains_absence(analysis_swept_settings run, const char *key)
     return analysis_sweeps_key(run, key);
 }
 
+static bool sweep_explains_difference(analysis_swept_settings a, analysis_swept_settings b,
+                                      const char *key, bool both_have_key)
+{
+    return both_have_key ? analysis_sweeps_key(a, key) && analysis_sweeps_key(b, key)
+                         : sweep_explains_absence(a, key) || sweep_explains_absence(b, key);
+}
+
 GPtrArray *analysis_differing_keys(analysis_swept_settings a, analysis_swept_settings b,
                                    analysis_key_scope scope, guint most)
 {
@@ -89,10 +96,7 @@ GPtrArray *analysis_differing_keys(analysis_swept_settings a, analysis_swept_set
         k += order >= 0;
         if (same || (scope == ANALYSIS_NETWORK_KEYS && analysis_is_policy_key(key)))
             continue;
-        const bool is_swept = order == 0
-            ? analysis_sweeps_key(a, key) && analysis_sweeps_key(b, key)
-            : sweep_explains_absence(a, key) || sweep_explains_absence(b, key);
-        if (!is_swept)
+        if (!sweep_explains_difference(a, b, key, order == 0))
             g_ptr_array_add(keys, (gpointer)key);
     }
     return keys;

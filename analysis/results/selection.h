@@ -16,6 +16,7 @@ typedef struct analysis_selection {
     const char *code;           /* the code version of the last of them */
     const char *name;           /* "experiment 7", or "experiments 2,7" */
     const char *line;           /* `name`, its command line, and what else the user should know */
+    bool has_one_point;         /* its swept keys, if any, have the same values in all runs */
     bool has_later_run;         /* a `run` has joined a comparison */
     bool is_one_table;          /* its runs are those of one `run`, `compare` or `sweep` */
     bool is_only;               /* it is complete, and the file has no other experiment */

@@ -44,5 +44,7 @@ typedef struct analysis_version {
 
 /* The versions of these runs ("1, 4, 7"): analysis_version, in order of run_id. g_array_unref. */
 GArray *analysis_versions(analysis_results *results, const char *ids);
+/* Do these runs ("1, 4, 7") have a policy with several versions of its shared object or program? */
+bool analysis_has_changed_policy_file(analysis_results *results, const char *ids);
 /* The element of a run, or NULL. */
 const analysis_version *analysis_version_of(const GArray *versions, int64_t run_id);

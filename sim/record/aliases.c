@@ -10,16 +10,31 @@
 /* SQL: the runs that have read the contents ?3 for the key ?1. */
 #define READERS "run_id IN (SELECT run_id FROM run_input WHERE key = ?1 AND sha256 = ?3)"
 
-/* A swept pattern has another key than the setting, but the same value. */
+/* SQL: the path that a row of sweep_point has as its value is that of the key ?1. A swept pattern
+ * has another key than the setting, but the same value. */
+#define IS_PATH_OF_KEY \
+    "(key = ?1 OR value IN (SELECT value FROM run_param p WHERE p.run_id = sweep_point.run_id" \
+    " AND p.key = ?1))"
+
+/* A path names a point of its sweeps. Only another sweep may therefore change it, and only to a
+ * path that names no point with other contents. */
 static int replace_input_path(sqlite3 *db, const sim_run_input *input, const char *sha256)
 {
-    const int rc = sim_record_sql(db, NULL,
-        "UPDATE sweep_point SET value = ?2 WHERE " READERS " AND value <> ?2 AND (key = ?1"
-        " OR value IN (SELECT value FROM run_param p WHERE p.run_id = sweep_point.run_id"
-        "  AND p.key = ?1))", "ttt", input->key, input->path, sha256);
+    int64_t is_taken = 0;
+    int rc = sim_record_sql(db, &is_taken,
+        "SELECT count(*) FROM sweep_point JOIN (SELECT run_id FROM run_input WHERE key = ?1"
+        " AND sha256 <> ?3) USING (run_id) WHERE value = ?2", "ttt", input->key, input->path,
+        sha256);
+    const int64_t renames_points = input->is_swept && !is_taken;
+    if (rc == SQLITE_OK && renames_points)
+        rc = sim_record_sql(db, NULL, "UPDATE sweep_point SET value = ?2 WHERE " READERS
+                            " AND value <> ?2 AND " IS_PATH_OF_KEY, "ttt", input->key, input->path,
+                            sha256);
     return rc ? rc : sim_record_sql(db, NULL,
-        "UPDATE run_param SET value = ?2 WHERE " READERS " AND key = ?1 AND value <> ?2", "ttt",
-        input->key, input->path, sha256);
+        "UPDATE run_param SET value = ?2 WHERE " READERS " AND key = ?1 AND value <> ?2"
+        " AND (?4 OR value NOT IN (SELECT value FROM sweep_point s"
+        "  WHERE s.run_id = run_param.run_id))", "ttti", input->key, input->path, sha256,
+        renames_points);
 }
 
 static char *contents_of_input(const sim_run_input *input)

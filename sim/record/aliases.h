@@ -11,10 +11,12 @@
 typedef struct sim_run_input {
     int64_t run_id;
     const char *key, *path;
+    bool is_swept;              /* the path is a point of the command's sweep */
 } sim_run_input;
 
 /* Gives these paths to all runs that have read the same contents for the same key. Of several
- * files with the same contents, the first counts. False with *error. */
+ * files with the same contents, the first counts. The points of sweeps stay distinct. False with
+ * *error. */
 bool sim_record_replace_paths(sim_record *record, const GArray *inputs, GError **error);
 /* Replaces a source_sha256 of the table `request`. False with *error. */
 bool sim_record_replace_source(sim_record *record, const char *from, const char *to,
