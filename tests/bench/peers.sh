@@ -1,27 +1,53 @@
 #!/usr/bin/env bash
 # `make bench-peers`: the same hold model and the same packet path in ns-3 and here, in turn, and
-# ratios where both say the same. Usage: peers.sh MIP6SIM FOLDER full|quick
-# FOLDER holds `peers`, the judge; programs and measurements go there. Exits 1 where the two did not
-# simulate the same, 3 where there is no ns-3.
+# ratios where both say the same. Usage: peers.sh MIP6SIM FOLDER full|quick [NS3]
+# FOLDER holds `peers`, the judge; programs and measurements go there. NS3 is the CMake directory
+# of a static build of ns-3 (docs/performance.md); the default is Debian's binary package.
+# Exits 1 where the two did not simulate the same, 3 where there is no ns-3.
 set -euo pipefail
-mip6sim=$1 folder=$2 mode=$3
+mip6sim=$1 folder=$2 mode=$3 ns3=${4:-}
 here=$(dirname "$0")
 results=$folder/peers.tsv
 
 cannot() { printf 'bench-peers: %s\n' "$1" >&2; exit 3; }
-"$here/../install.sh" g++ pkg-config libns3-dev || cannot 'ns-3 (libns3-dev) cannot be installed here'
 
-# compile NAME LIBRARY...
-compile() {
-    local name=$1
-    shift
-    # shellcheck disable=SC2046
-    g++ -std=c++17 -O2 -DNDEBUG -Wall -Wextra -o "$folder/$name" "$here/$name.cc" \
-        $(pkg-config --cflags --libs "$@") || cannot "$name.cc does not build with the ns-3 here"
+# The two use_ functions set ns3_name, which describes the build, and ns3_flags for the compiler.
+use_debian_package() {
+    "$here/../install.sh" g++ pkg-config libns3-dev ||
+        cannot 'ns-3 (libns3-dev) cannot be installed here'
+    ns3_name="ns-$(pkg-config --modversion ns3-core), Debian's binary package, which has logging"
+    ns3_name+=' compiled in; NS3=DIRECTORY selects a faster build (docs/performance.md)'
+    read -ra ns3_flags <<<"-O2 $(pkg-config --cflags --libs ns3-core ns3-network ns3-internet \
+        ns3-point-to-point ns3-traffic-control ns3-applications)"
 }
-compile ns3_hold ns3-core
-compile ns3_path ns3-core ns3-network ns3-internet ns3-point-to-point ns3-traffic-control \
-    ns3-applications
+
+cmake_value() { sed -n "s/^$1:[A-Z]*=//p" "$ns3/CMakeCache.txt"; }
+
+use_static_build() {
+    local source output version library key
+    grep -qs '^NS3_SOURCE_DIR:' "$ns3/CMakeCache.txt" ||
+        cannot "NS3=$ns3: expected the directory with the CMakeCache.txt of an ns-3 build"
+    source=$(cmake_value NS3_SOURCE_DIR)
+    version=$(cat "$source/VERSION") || cannot "the source of the ns-3 build is not in $source"
+    output=$(cmake_value NS3_OUTPUT_DIRECTORY)
+    [[ $output == /* ]] || output=$source/${output:-build}
+    library=$output/lib/libns$version-static$(cmake_value build_profile_suffix).a
+    [ -f "$library" ] || cannot "there is no $library; configure ns-3 with NS3_STATIC=ON and build it"
+    ns3_name="ns-$version, built with"
+    for key in CMAKE_BUILD_TYPE NS3_LOG NS3_ASSERT NS3_STATIC; do
+        ns3_name+=" $key=$(cmake_value $key)"
+    done
+    # A release build of ns-3 compiles its own programs with -O3. The whole archive is linked because
+    # only static constructors register the classes that a program selects by name.
+    ns3_flags=(-O3 -isystem "$output/include" '-Wl,--whole-archive' "$library"
+        '-Wl,--no-whole-archive' -lgsl -lgslcblas -lsqlite3)
+}
+
+if [ -n "$ns3" ]; then use_static_build; else use_debian_package; fi
+for name in ns3_hold ns3_path; do
+    g++ -std=c++17 -DNDEBUG -Wall -Wextra -o "$folder/$name" "$here/$name.cc" "${ns3_flags[@]}" ||
+        cannot "$name.cc does not build with the ns-3 here"
+done
 
 # record KIND WHAT UNIT SIDE VALUE
 record() { (IFS=$'\t'; printf '%s\n' "$*" >> "$results"); }
@@ -65,11 +91,12 @@ LINKS_MS=17.02
 ways() { echo "$1"; [ "$1" != '1 x 100' ] || echo "$1, fluid mode"; }
 # add_path SHAPE SIDE PACKETS DELAY_MS PACKETS_A_SECOND
 add_path() {
-    local is='equal 0.02' waits='equal 0.15'
-    [[ $1 != *'fluid mode' ]] || is='near 0.05' waits='near 0.15'
+    local is='equal 0.02' waits='equal 0.15' speed=rate
+    # Fluid mode does not simulate single packets, so its speed gets no ratio.
+    [[ $1 != *'fluid mode' ]] || is='near 0.05' waits='near 0.15' speed=fact
     record "$is" "$1, delivered" packets "$2" "$3"
     record "$waits" "$1, delay at the agent" us "$2" "$(calculate "($4 - $LINKS_MS) * 1000")"
-    record rate "$1" 'packets a second' "$2" "$5"
+    record "$speed" "$1" 'packets a second' "$2" "$5"
 }
 
 path_ns3() {
@@ -114,7 +141,7 @@ memory() {
 case $mode in
     quick) n_small=12 n_large=0 n_hold=1 ;;
     full) n_small=24 n_large=8 n_hold=3 ;;
-    *) echo 'usage: peers.sh MIP6SIM FOLDER full|quick' >&2; exit 2 ;;
+    *) echo 'usage: peers.sh MIP6SIM FOLDER full|quick [NS3]' >&2; exit 2 ;;
 esac
 rm -f "$results"
 for ((i = 1; i <= n_small; i++)); do
@@ -123,7 +150,7 @@ for ((i = 1; i <= n_small; i++)); do
     [ $i -gt $n_hold ] || hold
 done
 memory
-printf 'ns-3 %s, %s, ' "$(pkg-config --modversion ns3-core)" "$(g++ --version | sed -n 1p)"
+printf '%s\n%s, ' "$ns3_name" "$(g++ --version | sed -n 1p)"
 "$mip6sim" bench hold --divide 1000 --repeats 1 | sed -n 1p
 echo
 "$folder/peers" "$results"
