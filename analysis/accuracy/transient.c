@@ -25,16 +25,23 @@ bool analysis_has_constant_conditions(analysis_results *results, int64_t run_id)
     return !analysis_row(results, s);
 }
 
-bool analysis_has_one_transient(analysis_results *results, int64_t run_id)
+/* Traffic and losses that begin by `start_s` count as a part of the start. */
+static bool is_undisturbed_after(analysis_results *results, int64_t run_id, double start_s)
 {
     if (!analysis_has_constant_conditions(results, run_id))
         return false;
     g_autoptr(sqlite3_stmt) s = analysis_query(results, run_id,
         "SELECT 1 FROM run_param WHERE run_id = ?1 AND ("
-        "(key GLOB 'traffic*.start' OR key GLOB 'loss *.start') AND quantity(value) > 0"
+        "(key GLOB 'traffic*.start' OR key GLOB 'loss *.start') AND quantity(value) > ?2"
         " OR key = 'mobile-nodes.crowd' AND value <> '0' OR key GLOB 'threat *.kind'"
         " OR key GLOB '*.model' AND value IN ('trace', 'commute'))");
+    sqlite3_bind_double(s, 2, start_s);
     return !analysis_row(results, s);
+}
+
+bool analysis_has_one_transient(analysis_results *results, int64_t run_id)
+{
+    return is_undisturbed_after(results, run_id, 0);
 }
 
 /* ---- queues ---------------------------------------------------------------------------------- */
@@ -115,7 +122,8 @@ static bool reassignments_cause_loss(analysis_results *results, const char *ids)
         " / total(" RUN_METRIC("loss_ratio") ") FROM run WHERE run_id IN (%s)", ids) >= 0.1;
 }
 
-/* The reassignments of some runs, in the first quarter of the measurement and in the rest of it. */
+/* The reassignments of some runs, early in the measurement and in the rest of it. The early part is
+ * as long as the warm-up, but at least a quarter and at most half of the measurement. */
 typedef struct reassignment_count {
     int64_t early, late;
     guint runs, of_runs;        /* `runs` have an early one */
@@ -125,8 +133,9 @@ static void count_reassignments(analysis_results *results, int64_t run_id,
                                 reassignment_count *count, GArray *run_ids)
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(results, run_id,
-        "SELECT total(t_ns < ?2 + (simulated_ns - ?2) / 4), count(*) FROM event JOIN run"
-        " USING (run_id) WHERE run_id = ?1 AND kind = 'move' AND t_ns >= ?2");
+        "SELECT total(t_ns - ?2 < min(max(?2, (simulated_ns - ?2) / 4), (simulated_ns - ?2) / 2)),"
+        " count(*) FROM event JOIN run USING (run_id)"
+        " WHERE run_id = ?1 AND kind = 'move' AND t_ns >= ?2");
     sqlite3_bind_double(s, 2, analysis_warm_up_s(results, run_id) * 1e9);
     if (!analysis_row(results, s))
         return;
@@ -149,9 +158,12 @@ static bool find_initial_reassignments(analysis_results *results, const char *id
     reassignment_count count = {0};
     g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
                                                "SELECT run_id FROM run WHERE run_id IN (%s)", ids);
-    for (; analysis_row(results, s); count.of_runs++)
-        if (analysis_has_one_transient(results, sqlite3_column_int64(s, 0)))
-            count_reassignments(results, sqlite3_column_int64(s, 0), &count, run_ids);
+    for (; analysis_row(results, s); count.of_runs++) {
+        const int64_t run_id = sqlite3_column_int64(s, 0);
+        /* Traffic that begins late in the warm-up is a surge, whose effect is meant to be seen. */
+        if (is_undisturbed_after(results, run_id, analysis_warm_up_s(results, run_id) / 2))
+            count_reassignments(results, run_id, &count, run_ids);
+    }
     return count.early >= MAX(FEWEST_EARLY, EARLY_PER_LATE * count.late) &&
            2 * count.runs >= MAX(count.of_runs, 3);
 }
