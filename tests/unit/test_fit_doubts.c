@@ -83,6 +83,8 @@ Test(fit_doubts, a_machine_is_not_added_to_its_adapters)
     }
     g_autofree char *above = machines_and_adapters(2, 2, 1.25);
     gives(above, names, 16 + 20 + 3, "an empty label");
+    g_autofree char *balanced = machines_and_adapters(1, 1, 1.02);
+    gives(balanced, names, 4 + 4.08 + 3, "an empty label");
     g_autofree char *remainder = machines_and_adapters(2, 2, 0.25);
     gives(remainder, names, 16 + 4 + 3, NULL);
 }

@@ -187,7 +187,8 @@ static void leave_out_unlabelled_totals(const GPtrArray *all, const sim_probes *
                 g_ptr_array_add(parts, other);
         if (parts->len == 0)
             continue;
-        if (sim_probes_mismatch(probes, total, parts, 1) < 0.03)
+        /* Two balanced links also have nearly equal values, so a single part must be a copy. */
+        if (sim_probes_mismatch(probes, total, parts, 1) < (parts->len > 1 ? 0.015 : 0.002))
             sim_series_leave_out(total, "total, not added");
         else if (sim_probes_ratio(probes, total, parts) < 2)
             sim_series_doubt(total, SIM_DOUBT_EMPTY_LABEL);
