@@ -22,7 +22,7 @@ static const mip6_preset presets[] = {
 const mip6_policy mip6_policy_forwarding_rate = {
     .abi = MIP6_POLICY_ABI,
     .name = "forwarding-rate",
-    .help = "like hybrid, but with utilisation (forwarding rate divided by capacity) in place of "
+    .help = "like hybrid, but with utilisation (offered rate divided by capacity) in place of "
             "queue length (Faizan 2005)",
     .advertises_load = true,
     .config_size = sizeof(mip6_hybrid_config),
