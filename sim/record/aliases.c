@@ -43,7 +43,8 @@ static char *contents_of_input(const sim_run_input *input)
                                                             : NULL;
 }
 
-/* Runs of early releases, and those of a part that ran in a moved project, have no such rows. */
+/* Runs of early releases, and those of a part that ran in a moved project, have no such rows. A
+ * run that a part has yet to make will bring its own. */
 static int add_missing_inputs(sqlite3 *db, const GArray *inputs)
 {
     int rc = SQLITE_OK;
@@ -51,7 +52,8 @@ static int add_missing_inputs(sqlite3 *db, const GArray *inputs)
         const sim_run_input *input = &g_array_index(inputs, sim_run_input, i);
         g_autofree char *sha256 = contents_of_input(input);
         if (sha256)
-            rc = sim_record_sql(db, NULL, "INSERT OR IGNORE INTO run_input VALUES (?, ?, ?)", "itt",
+            rc = sim_record_sql(db, NULL, "INSERT OR IGNORE INTO run_input"
+                                " SELECT run_id, ?2, ?3 FROM run WHERE run_id = ?1", "itt",
                                 input->run_id, input->key, sha256);
     }
     return rc;

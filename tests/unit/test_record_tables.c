@@ -23,7 +23,7 @@ static char *all(sqlite3 *db, const char *sql)
 /* The names of a table's columns, in order; none may lack an explanation. g_free. */
 static char *explained(const sim_record_table *t)
 {
-    GString *names = g_string_new("run_id ");
+    GString *names = g_string_new(t->is_of_commands ? "" : "run_id ");
     const sim_record_column *c = t->columns;
     for (; c->name; c++)
         g_string_append_printf(names, "%s ", c->name);
