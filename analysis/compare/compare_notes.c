@@ -5,7 +5,7 @@
 
 #include "analysis/compare/compare_private.h"
 #include "analysis/notes/collect.h"
-#include "analysis/results/choice.h"
+#include "analysis/selection/select_by_settings.h"
 
 /* ---- notes that only a comparison makes ----------------------------------------------------- */
 
@@ -44,8 +44,8 @@ static void note_mixture(analysis_comparison *c, analysis_results *r)
     ANALYSIS_EACH(const analysis_pairing, pair, c->pairs)
         g_array_append_vals(used, pair->run_ids, c->n_policies);
     g_array_sort(used, by_run_id);
-    g_autoptr(analysis_choice) choice =
-        analysis_choose(r, &(analysis_choice_options){.among = used}, NULL);
+    g_autoptr(analysis_selected_runs) choice =
+        analysis_select_by_settings(r, &(analysis_select_options){.among = used}, NULL);
     if (!choice || choice->run_ids->len == used->len || !choice->left_out)
         return;
     analysis_compare_describe(c, "--mix includes %s", choice->left_out);

@@ -6,14 +6,14 @@
 #include <unistd.h>
 
 #include "analysis/plot/plot.h"
-#include "analysis/results/choice.h"
 #include "analysis/results/open.h"
 #include "analysis/results/versions.h"
+#include "analysis/selection/select_by_settings.h"
 #include "compare_runs.h"
 #include "effort.h"
 #include "scratch.h"
 
-TestSuite(analysis_choice, .init = scratch_enter, .fini = scratch_leave);
+TestSuite(analysis_selected_runs, .init = scratch_enter, .fini = scratch_leave);
 
 static void execute(const char *sql)
 {
@@ -27,9 +27,9 @@ static void execute(const char *sql)
 static char *chosen(const char *const *policies)
 {
     GError *error = NULL;
-    const analysis_choice_options o = {.policies = policies};
+    const analysis_select_options o = {.policies = policies};
     g_autoptr(analysis_results) r = analysis_results_open("x.db", &error);
-    g_autoptr(analysis_choice) choice = analysis_choose(r, &o, &error);
+    g_autoptr(analysis_selected_runs) choice = analysis_select_by_settings(r, &o, &error);
     cr_assert_null(error, "%s", error->message);
     g_autofree char *ids = analysis_ids(choice->run_ids);
     return g_strdup_printf("%s%s; left out: %s", ids, choice->compares ? "" : " alone",
@@ -53,7 +53,7 @@ static void put_pair(made m, int n)
     }
 }
 
-Test(analysis_choice, a_trial_does_not_displace_a_comparison)
+Test(analysis_selected_runs, a_trial_does_not_displace_a_comparison)
 {
     put((made){.policy = "b", .replication = 1, .count = "9"});
     expect(NULL, "1 alone; left out: none");
@@ -67,7 +67,7 @@ Test(analysis_choice, a_trial_does_not_displace_a_comparison)
 }
 
 /* Results of an older program are not taken for those of the newest. */
-Test(analysis_choice, the_newest_program_counts)
+Test(analysis_selected_runs, the_newest_program_counts)
 {
     put_pair((made){0}, 1);
     put((made){.policy = "a", .replication = 1, .code = "v2"});
@@ -76,7 +76,7 @@ Test(analysis_choice, the_newest_program_counts)
            "1, 2 alone; left out: run 3 (another version of the program)");
 }
 
-Test(analysis_choice, of_each_policy_its_newest_settings)
+Test(analysis_selected_runs, of_each_policy_its_newest_settings)
 {
     put_pair((made){0}, 2);
     put((made){.policy = "b", .replication = 1, .light = "30 %"});
@@ -84,7 +84,7 @@ Test(analysis_choice, of_each_policy_its_newest_settings)
 }
 
 /* Two sweeps of other keys meet in a point. */
-Test(analysis_choice, sweeps_do_not_mix)
+Test(analysis_selected_runs, sweeps_do_not_mix)
 {
     static const char *const counts[] = {"3", "4", "5"}, *const limits[] = {"10", "20"};
     for (int i = 0; i < 3; i++)
@@ -107,7 +107,7 @@ Test(analysis_choice, sweeps_do_not_mix)
 }
 
 /* Equal seeds mean the same arrivals only if the other seeds are equal, too. */
-Test(analysis_choice, other_seeds_tell_replications_apart)
+Test(analysis_selected_runs, other_seeds_tell_replications_apart)
 {
     put_pair((made){0}, 1);
     put_pair((made){0}, 1);
@@ -125,7 +125,7 @@ Test(analysis_choice, other_seeds_tell_replications_apart)
 }
 
 /* A sweep of home-agents.count does not excuse other numbers of nodes. */
-Test(analysis_choice, a_sweep_varies_its_own_key)
+Test(analysis_selected_runs, a_sweep_varies_its_own_key)
 {
     static const char *const counts[] = {"3", "4", "3", "4"};
     for (int i = 0; i < 4; i++)
@@ -143,7 +143,7 @@ Test(analysis_choice, a_sweep_varies_its_own_key)
 }
 
 /* A key of [home-agent ha0] varies with that of [home-agents] if it has its value from there. */
-Test(analysis_choice, defaults_vary_with_the_sweep)
+Test(analysis_selected_runs, defaults_vary_with_the_sweep)
 {
     static const char *const limits[] = {"10", "20"};
     for (int i = 0; i < 2; i++)
@@ -159,7 +159,7 @@ Test(analysis_choice, defaults_vary_with_the_sweep)
 }
 
 /* A policy whose runs were all interrupted cannot be compared. */
-Test(analysis_choice, interrupted_runs_do_not_compare)
+Test(analysis_selected_runs, interrupted_runs_do_not_compare)
 {
     put((made){.policy = "a", .replication = 1});
     put((made){.policy = "b", .replication = 1, .status = SIM_RUN_INTERRUPTED});
@@ -206,7 +206,7 @@ static void do_something(GRand *g)
 
 /* No two of the chosen runs differ in what nobody swept, and each (policy, point, seed,
  * replication) is there once. If two policies could be compared, they are. */
-static void check_choice(analysis_results *r, const analysis_choice *choice)
+static void check_choice(analysis_results *r, const analysis_selected_runs *choice)
 {
     g_autofree char *ids = analysis_ids(choice->run_ids);
     cr_assert_gt(choice->run_ids->len, 0);
@@ -232,11 +232,11 @@ static void check_choice(analysis_results *r, const analysis_choice *choice)
 }
 
 /* All commands take the same runs, and none fails without a reason. */
-static void check_commands(analysis_results *r, const analysis_choice *choice)
+static void check_commands(analysis_results *r, const analysis_selected_runs *choice)
 {
     GError *error = NULL;
     g_autofree char *left_out = NULL;
-    const analysis_choice_options any = {0};
+    const analysis_select_options any = {0};
     g_autoptr(GArray) drawn = analysis_plot_runs(r, NULL, &any, &left_out, &error);
     cr_assert_null(error);
     cr_assert_eq(drawn->len, choice->run_ids->len);
@@ -250,7 +250,7 @@ static void check_commands(analysis_results *r, const analysis_choice *choice)
     g_clear_error(&error);
 }
 
-Test(analysis_choice, a_week_of_trials)
+Test(analysis_selected_runs, a_week_of_trials)
 {
     for (guint32 seed = 1; seed <= effort(12); seed++) {
         GRand *g = g_rand_new_with_seed(seed);
@@ -258,8 +258,8 @@ Test(analysis_choice, a_week_of_trials)
         for (int i = 0; i < 10; i++) {
             do_something(g);
             g_autoptr(analysis_results) r = analysis_results_open("x.db", NULL);
-            const analysis_choice_options any = {0};
-            g_autoptr(analysis_choice) choice = analysis_choose(r, &any, NULL);
+            const analysis_select_options any = {0};
+            g_autoptr(analysis_selected_runs) choice = analysis_select_by_settings(r, &any, NULL);
             if (!choice)
                 continue;
             check_choice(r, choice);
@@ -269,7 +269,7 @@ Test(analysis_choice, a_week_of_trials)
     }
 }
 
-Test(analysis_choice, a_run_is_unpaired_if_another_policy_lacks_its_replication)
+Test(analysis_selected_runs, a_run_is_unpaired_if_another_policy_lacks_its_replication)
 {
     put_pair((made){0}, 2);
     put((made){.policy = "a", .replication = 3});

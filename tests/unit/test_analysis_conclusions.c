@@ -149,7 +149,7 @@ static GArray *runs_in(analysis_results *results, const char *list, const char *
 {
     g_autofree char *left_out = NULL;
     const char *const policies[] = {policy, NULL};
-    const analysis_choice_options choice = {.policies = policy ? policies : NULL};
+    const analysis_select_options choice = {.policies = policy ? policies : NULL};
     GArray *ids = analysis_plot_runs(results, list, &choice, &left_out, NULL);
     cr_assert_not_null(ids);
     return ids;

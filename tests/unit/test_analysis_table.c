@@ -6,7 +6,7 @@
 #include "compare_runs.h"
 #include "scratch.h"
 
-TestSuite(analysis_table, .init = scratch_enter, .fini = scratch_leave);
+TestSuite(analysis_run_set, .init = scratch_enter, .fini = scratch_leave);
 
 static void put_outage_run(int64_t replication, double outages, double mean_s)
 {
@@ -23,7 +23,7 @@ static void put_outage_run(int64_t replication, double outages, double mean_s)
     sim_record_close(record);
 }
 
-Test(analysis_table, a_run_without_outages_enters_neither_the_mean_nor_a_pair)
+Test(analysis_run_set, a_run_without_outages_enters_neither_the_mean_nor_a_pair)
 {
     put_outage_run(1, 4, 2);
     put_outage_run(2, 0, 0);
@@ -50,7 +50,7 @@ Test(analysis_table, a_run_without_outages_enters_neither_the_mean_nor_a_pair)
     cr_assert_eq(alone.sample.n, 1, "the 0 is kept if no run had an outage");
 }
 
-Test(analysis_table, a_class_has_the_properties_of_its_metric)
+Test(analysis_run_set, a_class_has_the_properties_of_its_metric)
 {
     const analysis_metric_row *row = analysis_metric_row_find("delay_p99@drivers");
     cr_assert_eq(row->families, ANALYSIS_FAMILY_DELAY);
@@ -59,7 +59,7 @@ Test(analysis_table, a_class_has_the_properties_of_its_metric)
     cr_assert(row->of_all->primary && !row->primary);
 }
 
-Test(analysis_table, only_the_loss_ratio_is_a_share_of_lost_packets)
+Test(analysis_run_set, only_the_loss_ratio_is_a_share_of_lost_packets)
 {
     const analysis_metric_row *row;
     for (size_t i = 0; (row = analysis_metric_row_at(i)) != NULL; i++)
@@ -69,7 +69,7 @@ Test(analysis_table, only_the_loss_ratio_is_a_share_of_lost_packets)
 }
 
 /* The words of a declaration are translated by their position in a list. */
-Test(analysis_table, the_words_of_declarations_name_their_flags)
+Test(analysis_run_set, the_words_of_declarations_name_their_flags)
 {
     cr_assert_eq(analysis_families_named("download signalling"),
                  ANALYSIS_FAMILY_DOWNLOAD | ANALYSIS_FAMILY_SIGNALLING);

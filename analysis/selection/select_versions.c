@@ -1,6 +1,6 @@
-/* See version_choice.h. SPDX-License-Identifier: GPL-3.0-or-later */
+/* See select_versions.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "analysis/results/version_choice.h"
+#include "analysis/selection/select_versions.h"
 
 #include "analysis/results/versions.h"
 
@@ -34,32 +34,32 @@ static bool names_network_key(const char *lines)
     return false;
 }
 
-/* Did the command run the network that its file describes? */
-static bool runs_network_of_file(const analysis_command *c)
+/* Did the experiment run the network that its file describes? */
+static bool runs_network_of_file(const analysis_experiment *e)
 {
-    return c->name && !analysis_is_command(c, "plan") && !names_network_key(c->sets) &&
-           !names_network_key(c->swept);
+    return e->name && !analysis_is_command(e, "plan") && !names_network_key(e->sets) &&
+           !names_network_key(e->swept);
 }
 
-/* The requests that were made with the scenario file of `last`, as that command read it. */
-static GPtrArray *requests_of_same_file(const GPtrArray *requests, const analysis_command *last)
+/* The runs that were made with the scenario file of `last`, as that experiment read it. */
+static GPtrArray *runs_of_same_file(const GPtrArray *runs, const analysis_experiment *last)
 {
     GPtrArray *own = g_ptr_array_new();
-    ANALYSIS_EACH(analysis_request, x, requests)
-        if (x->command->scenario == last->scenario && x->command->source == last->source)
+    ANALYSIS_EACH(analysis_experiment_run, x, runs)
+        if (x->experiment->scenario == last->scenario && x->experiment->source == last->source)
             g_ptr_array_add(own, x);
     return own;
 }
 
-/* The requests of `of_file` whose commands changed nothing in the network, and all other requests
+/* The runs of `of_file` whose experiments changed nothing in the network, and all other runs
  * that have the same network, such as a point of a sweep. */
-static GPtrArray *requests_of_own_network(analysis_results *r, const GPtrArray *requests,
-                                          const GPtrArray *of_file)
+static GPtrArray *runs_of_own_network(analysis_results *r, const GPtrArray *runs,
+                                      const GPtrArray *of_file)
 {
     g_autoptr(GHashTable) plain = g_hash_table_new(NULL, NULL);
-    const analysis_request *example = NULL;
-    ANALYSIS_EACH(analysis_request, x, of_file)
-        if (runs_network_of_file(x->command)) {
+    const analysis_experiment_run *example = NULL;
+    ANALYSIS_EACH(analysis_experiment_run, x, of_file)
+        if (runs_network_of_file(x->experiment)) {
             g_hash_table_add(plain, x);
             example = x;
         }
@@ -67,51 +67,52 @@ static GPtrArray *requests_of_own_network(analysis_results *r, const GPtrArray *
     if (!example)
         return own;
     const char *network = analysis_settings_of(r, example->run_id)->network;
-    ANALYSIS_EACH(analysis_request, x, requests) {
-        const analysis_command *c = x->command;
-        /* A command of release 1.2.0 has no command line, and may have had any --set. */
-        const bool is_plain = c->line && g_hash_table_contains(plain, x);
-        if (is_plain || (c->scenario == example->command->scenario &&
-                         c->inputs == example->command->inputs &&
+    ANALYSIS_EACH(analysis_experiment_run, x, runs) {
+        const analysis_experiment *e = x->experiment;
+        /* An experiment of release 1.2.0 has no command line, and may have had any --set. */
+        const bool is_plain = e->line && g_hash_table_contains(plain, x);
+        if (is_plain || (e->scenario == example->experiment->scenario &&
+                         e->inputs == example->experiment->inputs &&
                          analysis_settings_of(r, x->run_id)->network == network))
             g_ptr_array_add(own, x);
     }
     return own;
 }
 
-/* Replaces the requests by `part` if that has several versions, and returns true in that case. */
-static bool narrow_to_versions(analysis_results *r, GPtrArray *requests, GPtrArray *part)
+/* Replaces the runs by `part` if that has several versions, and returns true in that case. */
+static bool narrow_to_versions(analysis_results *r, GPtrArray *runs, GPtrArray *part)
 {
-    g_autoptr(GArray) ids = analysis_requested_ids(part);
+    g_autoptr(GArray) ids = analysis_ids_of_runs(part);
     if (count_run_versions(r, ids) < 2)
         return false;
-    g_ptr_array_set_size(requests, 0);
-    g_ptr_array_extend(requests, part, NULL, NULL);
+    g_ptr_array_set_size(runs, 0);
+    g_ptr_array_extend(runs, part, NULL, NULL);
     return true;
 }
 
-void analysis_keep_versions(analysis_results *r, const analysis_choice_options *o,
-                            bool prefers_current, GPtrArray *requests)
+void analysis_keep_versions(analysis_results *r, const analysis_select_options *o,
+                            bool prefers_current, GPtrArray *runs)
 {
     g_autoptr(GPtrArray) labels = g_ptr_array_new();
-    ANALYSIS_EACH(const analysis_request, x, requests)
+    ANALYSIS_EACH(const analysis_experiment_run, x, runs)
         if (!g_ptr_array_find(labels, x->at[ANALYSIS_AT_POLICY], NULL))
             g_ptr_array_add(labels, (gpointer)x->at[ANALYSIS_AT_POLICY]);
     const char *policy = analysis_find_policy(labels, o->versions);
     if (!policy)
         return;
     guint kept = 0;
-    ANALYSIS_EACH(analysis_request, x, requests)
+    ANALYSIS_EACH(analysis_experiment_run, x, runs)
         if (x->at[ANALYSIS_AT_POLICY] == policy)
-            requests->pdata[kept++] = x;
-    g_ptr_array_set_size(requests, (gint)kept);
-    const analysis_command *last = ((const analysis_request *)requests->pdata[kept - 1])->command;
+            runs->pdata[kept++] = x;
+    g_ptr_array_set_size(runs, (gint)kept);
+    const analysis_experiment *last =
+        ((const analysis_experiment_run *)runs->pdata[kept - 1])->experiment;
     if (!prefers_current || !last->source)
         return;
-    g_autoptr(GPtrArray) of_file = requests_of_same_file(requests, last);
-    g_autoptr(GPtrArray) of_network = requests_of_own_network(r, requests, of_file);
-    if (!narrow_to_versions(r, requests, of_network))
-        narrow_to_versions(r, requests, of_file);
+    g_autoptr(GPtrArray) of_file = runs_of_same_file(runs, last);
+    g_autoptr(GPtrArray) of_network = runs_of_own_network(r, runs, of_file);
+    if (!narrow_to_versions(r, runs, of_network))
+        narrow_to_versions(r, runs, of_file);
 }
 
 /* SQL: the last run of each version and replication, if all versions at its point have that

@@ -1,5 +1,5 @@
 /* Chooses runs that belong together by their settings. This serves runs whose commands are unknown,
- * as those of releases before 1.2.0, and runs that the user has listed. experiments.h selects all
+ * as those of releases before 1.2.0, and runs that the user has listed. select.h selects all
  * others.
  *
  * Runs belong together if the same program made them from the same scenario, apart from the policy
@@ -11,14 +11,14 @@
 
 #include "analysis/results/results.h"
 
-typedef struct analysis_choice_options {
+typedef struct analysis_select_options {
     const GArray *among;                /* ids (int64_t) to choose from; NULL: all runs */
     /* Policies, by label or name. Runs that have all of them are preferred. May be NULL. */
     const char *const *policies;
     const char *scenario;               /* name of the only scenario to choose from; or NULL */
     bool prefers_sweep;                 /* prefer any sweep to a comparison at a single point */
     const char *varied;                 /* scenario key in which runs may differ; or NULL */
-    /* Only experiments.h reads the next five. Each may be NULL or false. */
+    /* Only select.h reads the next five. Each may be NULL or false. */
     const char *experiments;            /* value of --experiment */
     const char *versions;               /* value of --versions */
     const char *const *where_keys;      /* the keys of --where, whose runs are `among` */
@@ -26,9 +26,9 @@ typedef struct analysis_choice_options {
     bool compares;                      /* only an experiment with several policies fits */
     /* Returns "; did you mean `x`?" for a policy that no run has, or "". `hint` may be NULL. */
     const char *(*hint)(const char *word, const GPtrArray *names);
-} analysis_choice_options;
+} analysis_select_options;
 
-typedef struct analysis_choice {
+typedef struct analysis_selected_runs {
     GArray *run_ids;            /* ids (int64_t) of complete runs */
     /* The newest program has complete runs of several policies that belong together, among them all
      * of options->policies. */
@@ -37,13 +37,14 @@ typedef struct analysis_choice {
     /* Which runs were not chosen, and why, such as "runs 1-4 (scenario.duration is `30 s`, not
      * `1 h`); run 9 (interrupted)"; or NULL. */
     char *left_out;
-} analysis_choice;
+} analysis_selected_runs;
 
 /* NULL with *error if there is no complete run, or if the file is damaged. */
-analysis_choice *analysis_choose(analysis_results *results, const analysis_choice_options *options,
-                                 GError **error);
-void analysis_choice_free(analysis_choice *choice);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_choice, analysis_choice_free)
+analysis_selected_runs *analysis_select_by_settings(analysis_results *results,
+                                                    const analysis_select_options *options,
+                                                    GError **error);
+void analysis_selected_runs_free(analysis_selected_runs *choice);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(analysis_selected_runs, analysis_selected_runs_free)
 
 /* Those runs (int64_t) of `ids` ("1, 2, 5") whose seeds and replication some policy of `ids` lacks.
  * The others form paired replications. */

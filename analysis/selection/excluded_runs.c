@@ -1,6 +1,6 @@
 /* Says which runs were not chosen, and why. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "analysis/results/choice_private.h"
+#include "analysis/selection/select_by_settings_private.h"
 
 /* "runs 1-4, 7": the runs left out for this reason. *n: their number. */
 static char *runs_of_reason(const chooser *c, const char *why, guint *n)

@@ -1,24 +1,24 @@
-/* See commands.h. SPDX-License-Identifier: GPL-3.0-or-later */
+/* See experiments.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "analysis/results/commands.h"
+#include "analysis/selection/experiments.h"
 
 #include <string.h>
 
 #include "analysis/base/files.h"
 #include "analysis/base/format.h"
 
-static void recorded_command_free(gpointer p)
+static void recorded_experiment_free(gpointer p)
 {
-    analysis_command *c = p;
-    g_ptr_array_unref(c->keys);
-    g_ptr_array_unref(c->overridden);
-    g_ptr_array_unref(c->requests);
-    g_free(c);
+    analysis_experiment *e = p;
+    g_ptr_array_unref(e->keys);
+    g_ptr_array_unref(e->overridden);
+    g_ptr_array_unref(e->runs);
+    g_free(e);
 }
 
-bool analysis_is_command(const analysis_command *c, const char *name)
+bool analysis_is_command(const analysis_experiment *e, const char *name)
 {
-    return g_strcmp0(c->name, name) == 0;
+    return g_strcmp0(e->name, name) == 0;
 }
 
 const char *analysis_file_condition(analysis_results *r, const char *file)
@@ -41,34 +41,34 @@ const char *analysis_file_condition(analysis_results *r, const char *file)
 
 /* Release 1.2.0 did not record the keys of a sweep, and a reused run has those of all its sweeps.
  * The sweep's own keys have several values, or at least a value in each of its runs. */
-static const char *keys_of_earlier_sweep(analysis_results *r, const analysis_command *c)
+static const char *keys_of_earlier_sweep(analysis_results *r, const analysis_experiment *e)
 {
     g_autofree char *keys = analysis_text(r,
         "WITH own AS (SELECT run_id FROM request JOIN run USING (run_id) WHERE request_id = %"
         G_GINT64_FORMAT ") SELECT group_concat(key || char(10), '') FROM (SELECT key FROM"
         " sweep_point WHERE run_id IN own GROUP BY key HAVING count(DISTINCT value) > 1"
-        " OR count(*) = (SELECT count(*) FROM own) ORDER BY key)", c->number);
+        " OR count(*) = (SELECT count(*) FROM own) ORDER BY key)", e->number);
     return g_intern_string(keys ? keys : "");
 }
 
-static void read_command_keys(analysis_results *r, analysis_command *c)
+static void read_experiment_keys(analysis_results *r, analysis_experiment *e)
 {
     static const char *const of_other_dimensions[] = {
         "policy.name", "policy.profile", "system.kind", "scenario.seed", "scenario.traffic-seed",
         "scenario.decision-seed", NULL};
-    if (!c->swept)
-        c->swept = analysis_is_command(c, "sweep") ? keys_of_earlier_sweep(r, c) : "";
-    g_auto(GStrv) keys = g_strsplit(c->swept, "\n", -1);
+    if (!e->swept)
+        e->swept = analysis_is_command(e, "sweep") ? keys_of_earlier_sweep(r, e) : "";
+    g_auto(GStrv) keys = g_strsplit(e->swept, "\n", -1);
     for (char **key = keys; *key; key++)
         if (**key && !g_strv_contains(of_other_dimensions, *key))
-            g_ptr_array_add(c->keys, (gpointer)g_intern_string(*key));
-    c->overridden = g_ptr_array_new();
-    g_auto(GStrv) lines = g_strsplit(analysis_print("%s%s", c->swept, c->sets), "\n", -1);
+            g_ptr_array_add(e->keys, (gpointer)g_intern_string(*key));
+    e->overridden = g_ptr_array_new();
+    g_auto(GStrv) lines = g_strsplit(analysis_print("%s%s", e->swept, e->sets), "\n", -1);
     for (char **line = lines; *line && **line; line++)
-        g_ptr_array_add(c->overridden, (gpointer)g_intern_string(g_strdelimit(*line, "=", '\0')));
+        g_ptr_array_add(e->overridden, (gpointer)g_intern_string(g_strdelimit(*line, "=", '\0')));
 }
 
-/* SQL: the hashes of a run's input files, except those that its command sweeps. */
+/* SQL: the hashes of a run's input files, except those that its experiment sweeps. */
 #define INPUTS(condition) \
     "ifnull((SELECT group_concat(key || sha256) FROM run_input i WHERE i.run_id = run.run_id" \
     " AND key " condition " 'policy.*' AND NOT instr(ifnull(swept, ''), key || char(10))), '')"
@@ -88,87 +88,87 @@ enum {
     " WHERE status = 'complete' AND run.scenario = ifnull(?2, run.scenario) AND %s" \
     " ORDER BY 1, position, run_id"
 
-static analysis_command *command_in_row(analysis_results *r, sqlite3_stmt *s)
+static analysis_experiment *experiment_in_row(analysis_results *r, sqlite3_stmt *s)
 {
-    analysis_command *c = g_new(analysis_command, 1);
-    *c = (analysis_command){
+    analysis_experiment *e = g_new(analysis_experiment, 1);
+    *e = (analysis_experiment){
         .number = sqlite3_column_int64(s, OF_NUMBER), .name = analysis_column(s, OF_NAME),
         .scenario = analysis_column(s, OF_SCENARIO), .code = analysis_column(s, OF_CODE),
         .source = analysis_column(s, OF_SOURCE), .inputs = analysis_column(s, OF_INPUTS),
         .line = analysis_column(s, OF_LINE), .file = analysis_column(s, OF_FILE),
         .sets = analysis_column(s, OF_SETS), .planned = sqlite3_column_int64(s, OF_PLANNED),
         .swept = analysis_column(s, OF_SWEPT), .keys = g_ptr_array_new(),
-        .requests = g_ptr_array_new_with_free_func(g_free)};
-    read_command_keys(r, c);
-    return c;
+        .runs = g_ptr_array_new_with_free_func(g_free)};
+    read_experiment_keys(r, e);
+    return e;
 }
 
-bool analysis_may_share_file(const analysis_command *a, const analysis_command *b)
+bool analysis_may_share_file(const analysis_experiment *a, const analysis_experiment *b)
 {
     return a->scenario == b->scenario && (a->file == b->file || !a->file || !b->file);
 }
 
-static void mark_superseded(const GPtrArray *commands)
+static void mark_superseded(const GPtrArray *experiments)
 {
     g_autoptr(GPtrArray) last_of_files = g_ptr_array_new();
-    for (guint i = commands->len; i-- > 0;) {
-        analysis_command *c = commands->pdata[i];
-        const analysis_command *last = NULL, *newest = commands->pdata[commands->len - 1];
-        ANALYSIS_EACH(const analysis_command, other, last_of_files)
-            last = !last && analysis_may_share_file(c, other) ? other : last;
-        if (!last && c->source)
-            g_ptr_array_add(last_of_files, c);
-        c->is_edited = last && c->source && c->source != last->source;
-        c->is_current = !c->is_edited && c->code == newest->code;
+    for (guint i = experiments->len; i-- > 0;) {
+        analysis_experiment *e = experiments->pdata[i];
+        const analysis_experiment *last = NULL, *newest = experiments->pdata[experiments->len - 1];
+        ANALYSIS_EACH(const analysis_experiment, other, last_of_files)
+            last = !last && analysis_may_share_file(e, other) ? other : last;
+        if (!last && e->source)
+            g_ptr_array_add(last_of_files, e);
+        e->is_edited = last && e->source && e->source != last->source;
+        e->is_current = !e->is_edited && e->code == newest->code;
     }
 }
 
-GPtrArray *analysis_read_commands(analysis_results *r, const char *scenario, const char *file)
+GPtrArray *analysis_read_experiments(analysis_results *r, const char *scenario, const char *file)
 {
-    GPtrArray *commands = g_ptr_array_new_with_free_func(recorded_command_free);
+    GPtrArray *experiments = g_ptr_array_new_with_free_func(recorded_experiment_free);
     g_autoptr(sqlite3_stmt) s = analysis_query(r, 0, REQUESTED_RUNS,
                                                analysis_file_condition(r, file));
     sqlite3_bind_text(s, 2, scenario, -1, SQLITE_STATIC);
-    for (analysis_command *c = NULL; analysis_row(r, s);) {
-        if (!c || c->number != sqlite3_column_int64(s, OF_NUMBER)) {
-            const analysis_command *previous = c;
-            c = command_in_row(r, s);
-            c->previous = previous;
-            g_ptr_array_add(commands, c);
+    for (analysis_experiment *e = NULL; analysis_row(r, s);) {
+        if (!e || e->number != sqlite3_column_int64(s, OF_NUMBER)) {
+            const analysis_experiment *previous = e;
+            e = experiment_in_row(r, s);
+            e->previous = previous;
+            g_ptr_array_add(experiments, e);
         }
-        const analysis_request request = {
-            .run_id = sqlite3_column_int64(s, OF_RUN_ID), .command = c,
+        const analysis_experiment_run run = {
+            .run_id = sqlite3_column_int64(s, OF_RUN_ID), .experiment = e,
             .at = {[ANALYSIS_AT_POLICY] = analysis_column(s, OF_POLICY),
                    [ANALYSIS_AT_SEEDS] = analysis_column(s, OF_SEEDS)},
             .maker = analysis_column(s, OF_MAKER)};
-        g_ptr_array_add(c->requests, g_memdup2(&request, sizeof request));
+        g_ptr_array_add(e->runs, g_memdup2(&run, sizeof run));
     }
-    mark_superseded(commands);
-    return commands;
+    mark_superseded(experiments);
+    return experiments;
 }
 
-static void read_request_point(analysis_results *r, const char *keys, analysis_request *request)
+static void read_run_point(analysis_results *r, const char *keys, analysis_experiment_run *run)
 {
-    g_autoptr(sqlite3_stmt) s = analysis_query(r, request->run_id,
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, run->run_id,
         "SELECT ifnull(group_concat(key || value, char(10)), ''), count(*) FROM sweep_point"
         " WHERE run_id = ?1 AND key IN (%s)", keys);
     if (!analysis_row(r, s))
         return;
-    request->at[ANALYSIS_AT_POINT] = analysis_column(s, 0);
-    request->has_all_keys = sqlite3_column_int64(s, 1) == request->command->keys->len;
+    run->at[ANALYSIS_AT_POINT] = analysis_column(s, 0);
+    run->has_all_keys = sqlite3_column_int64(s, 1) == run->experiment->keys->len;
 }
 
-void analysis_command_locate(analysis_results *r, const analysis_command *c)
+void analysis_experiment_locate(analysis_results *r, const analysis_experiment *e)
 {
-    const char *keys = analysis_sql_list((const char *const *)c->keys->pdata, c->keys->len);
-    ANALYSIS_EACH(analysis_request, request, c->requests) {
-        const char **at = request->at;
+    const char *keys = analysis_sql_list((const char *const *)e->keys->pdata, e->keys->len);
+    ANALYSIS_EACH(analysis_experiment_run, run, e->runs) {
+        const char **at = run->at;
         if (at[ANALYSIS_AT_POINT])
             return;
         at[ANALYSIS_AT_POINT] = g_intern_static_string("");
-        request->has_all_keys = true;
-        if (c->keys->len > 0)
-            read_request_point(r, keys, request);
+        run->has_all_keys = true;
+        if (e->keys->len > 0)
+            read_run_point(r, keys, run);
         at[ANALYSIS_AT_PAIR] = analysis_print("%s\n%s", at[ANALYSIS_AT_POINT],
                                               at[ANALYSIS_AT_SEEDS]);
         at[ANALYSIS_AT_PLACE] = analysis_print("%s\n%s", at[ANALYSIS_AT_POLICY],
@@ -178,17 +178,18 @@ void analysis_command_locate(analysis_results *r, const analysis_command *c)
     }
 }
 
-const analysis_settings *analysis_command_settings(analysis_results *r, analysis_command *c)
+const analysis_settings *analysis_experiment_settings(analysis_results *r, analysis_experiment *e)
 {
-    if (!c->settings)
-        c->settings = analysis_settings_of(r, ((analysis_request *)c->requests->pdata[0])->run_id);
-    return c->settings;
+    if (!e->settings)
+        e->settings = analysis_settings_of(r,
+                                           ((analysis_experiment_run *)e->runs->pdata[0])->run_id);
+    return e->settings;
 }
 
-GArray *analysis_requested_ids(const GPtrArray *requests)
+GArray *analysis_ids_of_runs(const GPtrArray *runs)
 {
-    GArray *ids = g_array_sized_new(FALSE, FALSE, sizeof(int64_t), requests->len);
-    ANALYSIS_EACH(const analysis_request, request, requests)
-        g_array_append_vals(ids, &request->run_id, 1);
+    GArray *ids = g_array_sized_new(FALSE, FALSE, sizeof(int64_t), runs->len);
+    ANALYSIS_EACH(const analysis_experiment_run, run, runs)
+        g_array_append_vals(ids, &run->run_id, 1);
     return ids;
 }

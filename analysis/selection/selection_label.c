@@ -1,6 +1,6 @@
-/* See selection.h. SPDX-License-Identifier: GPL-3.0-or-later */
+/* See selection_label.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "analysis/results/selection.h"
+#include "analysis/selection/selection_label.h"
 
 #include <string.h>
 
@@ -15,13 +15,14 @@ static void add_text_once(GPtrArray *texts, const char *interned)
 }
 
 /* The baseline of the last table comes first. Of repeated runs, the last counts. */
-static void put_selected_runs(analysis_results *r, const analysis_table *t, analysis_selection *out)
+static void put_selected_runs(analysis_results *r, const analysis_run_set *t,
+                              analysis_selection *out)
 {
-    if (analysis_request_of(t->requests, t->baseline))
+    if (analysis_run_of_policy(t->runs, t->baseline))
         g_ptr_array_add(out->policies, (gpointer)t->baseline);
-    ANALYSIS_EACH(const analysis_request, x, t->requests)
+    ANALYSIS_EACH(const analysis_experiment_run, x, t->runs)
         add_text_once(out->policies, x->at[ANALYSIS_AT_POLICY]);
-    g_autoptr(GArray) all = analysis_requested_ids(t->requests);
+    g_autoptr(GArray) all = analysis_ids_of_runs(t->runs);
     g_autofree char *ids = analysis_ids(all);
     ANALYSIS_EACH(const char, policy, out->policies) {
         g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
@@ -33,11 +34,11 @@ static void put_selected_runs(analysis_results *r, const analysis_table *t, anal
     }
 }
 
-static void put_replacement(analysis_results *r, const analysis_request *x, GHashTable *out)
+static void put_replacement(analysis_results *r, const analysis_experiment_run *x, GHashTable *out)
 {
-    const analysis_swept_settings now = {analysis_settings_of(r, x->run_id), x->command->keys};
+    const analysis_swept_settings now = {analysis_settings_of(r, x->run_id), x->experiment->keys};
     const analysis_swept_settings before = {analysis_settings_of(r, x->replaces->run_id),
-                                            x->command->keys};
+                                            x->experiment->keys};
     g_autoptr(GPtrArray) keys = analysis_differing_keys(now, before, ANALYSIS_ALL_KEYS, G_MAXUINT);
     g_autoptr(GString) text = g_string_new(NULL);
     ANALYSIS_EACH(const char, key, keys) {
@@ -56,16 +57,16 @@ static void put_replacement(analysis_results *r, const analysis_request *x, GHas
                             (gpointer)g_intern_string(text->str));
 }
 
-/* The commands that have a request in the table, the oldest first. */
-static GPtrArray *commands_in_table(const GPtrArray *commands, const analysis_table *t)
+/* The experiments that have a run in the table, the oldest first. */
+static GPtrArray *experiments_in_table(const GPtrArray *experiments, const analysis_run_set *t)
 {
     g_autoptr(GHashTable) used = g_hash_table_new(NULL, NULL);
-    ANALYSIS_EACH(const analysis_request, x, t->requests)
-        g_hash_table_add(used, (gpointer)x->command);
+    ANALYSIS_EACH(const analysis_experiment_run, x, t->runs)
+        g_hash_table_add(used, (gpointer)x->experiment);
     GPtrArray *shown = g_ptr_array_new();
-    ANALYSIS_EACH(analysis_command, c, commands)
-        if (g_hash_table_contains(used, c))
-            g_ptr_array_add(shown, c);
+    ANALYSIS_EACH(analysis_experiment, e, experiments)
+        if (g_hash_table_contains(used, e))
+            g_ptr_array_add(shown, e);
     return shown;
 }
 
@@ -86,15 +87,15 @@ static const char *experiment_ranges(const GArray *numbers)
     return g_intern_string(text->str);
 }
 
-static void put_commands_settings(const GPtrArray *shown, analysis_selection *out)
+static void put_experiments_settings(const GPtrArray *shown, analysis_selection *out)
 {
     g_autoptr(GString) swept = g_string_new("\n");
-    ANALYSIS_EACH(const analysis_command, c, shown) {
-        g_array_append_vals(out->numbers, &c->number, 1);
-        if (!g_str_has_suffix(swept->str, c->swept))
-            g_string_append(swept, c->swept);
-        g_ptr_array_add(out->sets, (gpointer)c->sets);
-        out->code = c->code;
+    ANALYSIS_EACH(const analysis_experiment, e, shown) {
+        g_array_append_vals(out->numbers, &e->number, 1);
+        if (!g_str_has_suffix(swept->str, e->swept))
+            g_string_append(swept, e->swept);
+        g_ptr_array_add(out->sets, (gpointer)e->sets);
+        out->code = e->code;
     }
     out->swept = g_intern_string(swept->str);
     out->name = analysis_print("experiment%s %s", shown->len > 1 ? "s" : "",
@@ -102,14 +103,14 @@ static void put_commands_settings(const GPtrArray *shown, analysis_selection *ou
 }
 
 /* Appends what makes the shown runs incomplete or out of date. */
-static void put_selection_caveats(analysis_results *r, const GPtrArray *commands,
+static void put_selection_caveats(analysis_results *r, const GPtrArray *experiments,
                                   const GPtrArray *shown, GString *out)
 {
-    const analysis_command *last = shown->pdata[shown->len - 1];
-    const analysis_command *newest = commands->pdata[commands->len - 1];
-    if (last->requests->len < last->planned && !analysis_is_command(last, "plan"))
+    const analysis_experiment *last = shown->pdata[shown->len - 1];
+    const analysis_experiment *newest = experiments->pdata[experiments->len - 1];
+    if (last->runs->len < last->planned && !analysis_is_command(last, "plan"))
         g_string_append_printf(out, "; unfinished, with %u of %" G_GINT64_FORMAT " runs",
-                               last->requests->len, last->planned);
+                               last->runs->len, last->planned);
     if (last->is_edited)
         g_string_append(out, "; the scenario was edited since");
     g_autofree char *empty = analysis_text(r,
@@ -120,23 +121,23 @@ static void put_selection_caveats(analysis_results *r, const GPtrArray *commands
         g_string_append_printf(out, "; experiment %s has no complete run", empty);
 }
 
-static void put_selection_line(analysis_results *r, const GPtrArray *commands,
-                               const GPtrArray *shown, const analysis_table *t,
+static void put_selection_line(analysis_results *r, const GPtrArray *experiments,
+                               const GPtrArray *shown, const analysis_run_set *t,
                                analysis_selection *out)
 {
-    const analysis_command *last = shown->pdata[shown->len - 1];
-    const analysis_command *newest = commands->pdata[commands->len - 1];
+    const analysis_experiment *last = shown->pdata[shown->len - 1];
+    const analysis_experiment *newest = experiments->pdata[experiments->len - 1];
     g_autoptr(GString) line = g_string_new(out->name);
     /* Runs that --parameter adds may be newer than the table that they extend. */
-    const analysis_command *named = t->last ? t->last : last;
+    const analysis_experiment *named = t->last ? t->last : last;
     if (shown->len > 1)
         g_string_append_printf(line, " together; %" G_GINT64_FORMAT " is", named->number);
     const char *name = named->name ? named->name : "unknown command";
     g_string_append_printf(line, "%s %s", shown->len > 1 ? "" : ":",
                            named->line ? named->line : name);
     const size_t plain = line->len;
-    put_selection_caveats(r, commands, shown, line);
-    out->is_only = commands->len == 1 && line->len == plain;
+    put_selection_caveats(r, experiments, shown, line);
+    out->is_only = experiments->len == 1 && line->len == plain;
     out->has_later_run = t->printed && analysis_is_command(t->last, "run");
     if (out->has_later_run)
         g_string_append_printf(line, "; --experiment %" G_GINT64_FORMAT " shows the whole "
@@ -149,8 +150,8 @@ static void put_selection_line(analysis_results *r, const GPtrArray *commands,
     out->line = g_intern_string(line->str);
 }
 
-analysis_selection *analysis_selection_new(analysis_results *r, const GPtrArray *commands,
-                                           const analysis_table *t)
+analysis_selection *analysis_selection_new(analysis_results *r, const GPtrArray *experiments,
+                                           const analysis_run_set *t)
 {
     analysis_selection *s = g_new(analysis_selection, 1);
     *s = (analysis_selection){.run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t)),
@@ -159,17 +160,17 @@ analysis_selection *analysis_selection_new(analysis_results *r, const GPtrArray 
                               .replacements = g_hash_table_new(g_str_hash, g_str_equal)};
     put_selected_runs(r, t, s);
     ANALYSIS_EACH(const char, policy, s->policies) {
-        const analysis_request *x = analysis_request_of(t->requests, policy);
+        const analysis_experiment_run *x = analysis_run_of_policy(t->runs, policy);
         if (x->replaces && s->policies->len > 1)
             put_replacement(r, x, s->replacements);
     }
-    g_autoptr(GPtrArray) shown = commands_in_table(commands, t);
-    const analysis_command *first = shown->pdata[0];
+    g_autoptr(GPtrArray) shown = experiments_in_table(experiments, t);
+    const analysis_experiment *first = shown->pdata[0];
     s->is_one_table = shown->len == 1 && first->name && !analysis_is_command(first, "plan");
-    g_autoptr(GHashTable) points = analysis_coordinates(t->requests, ANALYSIS_AT_POINT);
+    g_autoptr(GHashTable) points = analysis_coordinates(t->runs, ANALYSIS_AT_POINT);
     s->has_one_point = g_hash_table_size(points) == 1 && !g_hash_table_contains(points, NULL);
-    put_commands_settings(shown, s);
-    put_selection_line(r, commands, shown, t, s);
+    put_experiments_settings(shown, s);
+    put_selection_line(r, experiments, shown, t, s);
     return s;
 }
 

@@ -1,13 +1,13 @@
-/* See choice.h. SPDX-License-Identifier: GPL-3.0-or-later */
+/* See select_by_settings.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "analysis/results/choice.h"
+#include "analysis/selection/select_by_settings.h"
 
 #include <string.h>
 
-#include "analysis/results/choice_private.h"
 #include "analysis/results/programs.h"
 #include "analysis/results/recency.h"
 #include "analysis/results/versions.h"
+#include "analysis/selection/select_by_settings_private.h"
 
 /* ---- reading -------------------------------------------------------------------------------- */
 
@@ -349,8 +349,9 @@ static gint by_candidate_id(gconstpointer a, gconstpointer b)
     return (x->id > y->id) - (x->id < y->id);
 }
 
-analysis_choice *analysis_choose(analysis_results *r, const analysis_choice_options *o,
-                                 GError **error)
+analysis_selected_runs *analysis_select_by_settings(analysis_results *r,
+                                                    const analysis_select_options *o,
+                                                    GError **error)
 {
     g_autoptr(GPtrArray) setups = g_ptr_array_new_with_free_func(setup_free);
     g_autoptr(GPtrArray) runs = g_ptr_array_new_with_free_func(g_free);
@@ -365,7 +366,7 @@ analysis_choice *analysis_choose(analysis_results *r, const analysis_choice_opti
                      r->path);
         return NULL;
     }
-    analysis_choice *choice = g_new0(analysis_choice, 1);
+    analysis_selected_runs *choice = g_new0(analysis_selected_runs, 1);
     choice->compares = c.compares;
     choice->run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
     g_ptr_array_sort(runs, by_candidate_id);
@@ -376,7 +377,7 @@ analysis_choice *analysis_choose(analysis_results *r, const analysis_choice_opti
     return choice;
 }
 
-void analysis_choice_free(analysis_choice *choice)
+void analysis_selected_runs_free(analysis_selected_runs *choice)
 {
     if (!choice)
         return;

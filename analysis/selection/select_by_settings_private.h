@@ -1,10 +1,10 @@
-/* Shared by choice.c and choice_text.c.
+/* Shared by select_by_settings.c and excluded_runs.c.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
 
-#include "analysis/results/choice.h"
 #include "analysis/results/differences.h"
+#include "analysis/selection/select_by_settings.h"
 
 /* How a setup differs from a chosen one. All texts are interned. */
 typedef struct difference {
@@ -37,9 +37,9 @@ typedef struct candidate {
 
 typedef struct chooser {
     analysis_results *r;
-    const analysis_choice_options *o;
+    const analysis_select_options *o;
     GPtrArray *setups, *runs;   /* elements: setup; candidate. The newest come last. */
-    bool compares;              /* of the chosen set; see analysis_choice */
+    bool compares;              /* of the chosen set; see analysis_selected_runs */
 } chooser;
 
 /* The setup's difference with the id of `like`, or NULL. */
@@ -51,5 +51,5 @@ static inline const difference *find_difference(const setup *s, const difference
     return NULL;
 }
 
-/* The text of analysis_choice.left_out. The runs must be sorted by id. */
+/* The text of analysis_selected_runs.left_out. The runs must be sorted by id. */
 char *analysis_left_out_text(const chooser *c);

@@ -3,14 +3,14 @@
 
 #pragma once
 
-#include "analysis/results/adding_up.h"
+#include "analysis/selection/combine.h"
 
 /* Texts are interned. */
 typedef struct analysis_selection {
     GArray *run_ids;            /* int64_t, by policy */
     GPtrArray *policies;        /* labels, the baseline first */
     GArray *numbers;            /* int64_t: the experiments that the runs come from */
-    GPtrArray *sets;            /* for each of them: its values of --set, as in analysis_command */
+    GPtrArray *sets;            /* for each of them: analysis_experiment.sets */
     GHashTable *replacements;   /* see analysis_replacing_settings */
     const char *swept;          /* their swept keys, each between line feeds */
     const char *code;           /* the code version of the last of them */
@@ -22,9 +22,9 @@ typedef struct analysis_selection {
     bool is_only;               /* it is complete, and the file has no other experiment */
 } analysis_selection;
 
-/* commands: all that could have been selected. */
-analysis_selection *analysis_selection_new(analysis_results *results, const GPtrArray *commands,
-                                           const analysis_table *table);
+/* experiments: all that could have been selected. */
+analysis_selection *analysis_selection_new(analysis_results *results, const GPtrArray *experiments,
+                                           const analysis_run_set *table);
 void analysis_selection_free(analysis_selection *selection);
 /* Makes it results->selection, which then owns it. A reused run belongs to several sweeps, so the
  * table sweep_point of this connection is limited to the selection's keys. Call this once. */
