@@ -20,6 +20,7 @@ typedef struct load_figure {
     bool relative;              /* percent of the capacity; false: bit/s, if one is unlimited */
     bool capacities, sites;     /* the pools differ in capacity, or in site */
     bool bit_rates;             /* all capacities are in bit/s, so labels can omit the unit */
+    bool has_replications;      /* some panel pools several runs */
     bool has_period[2];         /* by analysis_service_period */
     bool absent_first;          /* the earlier period is drawn above the later one */
     const char *absent;         /* who is out of service */

@@ -249,6 +249,18 @@ Test(analysis_conclusions, an_imbalance_that_shifts_between_agents_is_shown)
     cr_assert_gt(plotted(named, 0, 0, HIGH), 110);
 }
 
+Test(analysis_conclusions, the_caption_says_when_whiskers_pool_replications)
+{
+    const char *pooled = "over replications";
+    put_made_run(&(made_run){"static-dhaad", 1, 4, by_replication, .loss = 0});
+    g_autoptr(analysis_drawing) one = figure("load-distribution");
+    cr_assert_null(strstr(one->caption, pooled));
+    put_made_run(&(made_run){"static-dhaad", 2, 4, by_replication, .loss = 0});
+    g_autoptr(analysis_drawing) two = figure("load-distribution"), named = figure("load-by-name");
+    cr_assert_not_null(strstr(two->caption, pooled));
+    cr_assert_null(strstr(named->caption, pooled));
+}
+
 /* ha3 has the least traffic in bit/s, and the highest load. */
 Test(analysis_conclusions, load_is_a_share_of_the_own_capacity)
 {
