@@ -17,7 +17,8 @@ set xtics offset 0, 0.3
 
 # The rank is that of table `variant` in draft.sql.
 of(rank) = sprintf("< awk '$1 == %d' curves", rank)
-curve = 'using 2:3:4:5 with yerrorlines linewidth 1.5 pointsize 0.8'
+bars = 'using 2:3:4:5 with yerrorlines'
+curve = bars . ' linewidth 1.5 pointsize 0.8'
 static = "pt 7 lc '#555555' title 'static DHAAD'"
 timer = "pt 5 lc '#d55e00' title 'decides on timers'"
 update = "pt 9 lc '#0072b2' title 'decides at Binding Updates'"
@@ -32,9 +33,10 @@ set format y ''
 set title 'repaired (hybrid:safe)'
 plot of(1) @curve @static, of(6) @curve @timer, of(7) @curve @update
 
+# The curve of fair is thin and has large rings, because it nearly coincides with that of hybrid:tuned.
 set title 'alternatives'
 plot of(1) @curve @static, \
      of(9) @curve pt 11 lc '#cc79a7' title 'assign:round-robin', \
      of(8) @curve pt 13 lc '#009e73' title 'hybrid:tuned', \
-     of(10) @curve pt 6 dt 2 lc '#000000' title 'fair'
+     of(10) @bars linewidth 0.7 pointsize 1.3 pt 6 lc '#000000' title 'fair'
 unset multiplot

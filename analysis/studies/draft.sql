@@ -4,10 +4,10 @@
 CREATE TABLE variant(rank INTEGER, form TEXT, policy TEXT, name TEXT);
 INSERT INTO variant VALUES
     (1, 'repaired', 'static-dhaad', 'static DHAAD'),
-    (2, 'timer-dad', 'hybrid:literal', 'timer reading'),
-    (3, 'update-dad', 'hybrid:literal', 'update reading'),
-    (4, 'timer', 'hybrid:literal', 'timer reading, no DAD'),
-    (5, 'update', 'hybrid:literal', 'update reading, no DAD'),
+    (2, 'timer-dad', 'hybrid:literal', '`hybrid:literal`, timer reading'),
+    (3, 'update-dad', 'hybrid:literal', '`hybrid:literal`, update reading'),
+    (4, 'timer', 'hybrid:literal', '`hybrid:literal`, timer reading, no DAD'),
+    (5, 'update', 'hybrid:literal', '`hybrid:literal`, update reading, no DAD'),
     (6, 'repaired', 'hybrid:safe', '`hybrid:safe`'),
     (7, 'repaired-update', 'hybrid:safe', '`hybrid:safe`, update reading'),
     (8, 'repaired', 'hybrid:tuned', '`hybrid:tuned`'),
@@ -35,7 +35,7 @@ CREATE VIEW result AS SELECT *, number || mark AS text FROM measured JOIN varian
 SELECT '| load | algorithm | ' || group_concat(heading, ' | ') || ' |' FROM shown;
 SELECT '|---:|---|' || group_concat('---:|', '') FROM shown;
 SELECT '| ' || load || ' % | ' || name || ' | ' || group_concat(text, ' | ') || ' |'
-FROM (SELECT * FROM result WHERE network = 'unchanged' AND load IN (80, 90, 100) ORDER BY load, rank, place)
+FROM (SELECT * FROM result WHERE network = 'unchanged' AND load IN (70, 80, 90, 100) ORDER BY load, rank, place)
 GROUP BY load, rank ORDER BY load, rank;
 
 CREATE VIEW curve AS SELECT * FROM result

@@ -6,6 +6,12 @@ draft-study: deps
 	$(Q)$(MAKE) --no-print-directory program
 	$(Q)analysis/studies/draft.sh $(BINARY) results/draft $(if $(QUICK),quick,full)
 
+# The manual's copy of that figure. Its captions promise the full study, so QUICK is ignored.
+.PHONY: draft-picture
+draft-picture: override QUICK =
+draft-picture: draft-study
+	$(Q)sed -E -f tests/picture.sed results/draft/draft.svg >docs/draft.svg
+
 # The draft's claim, answered: results/paper/report.html. QUICK=1 runs a part of it, in minutes;
 # what is there of either is not run again.
 .PHONY: paper
