@@ -26,7 +26,7 @@ mean() {
 }
 
 moved=0 lines=0
-while IFS='|' read -r page words options metric policy low high; do
+while IFS=$'\t' read -r page words options metric policy low high; do
     lines=$((lines + 1))
     # The manual breaks its lines anywhere.
     tr -s ' \n' ' ' <"$page" | grep -F -- "$words" >/dev/null ||
@@ -39,6 +39,6 @@ while IFS='|' read -r page words options metric policy low high; do
             "$page" "$words" "$metric" "$policy" "${value:-missing}" "$low" "$high" "$options"
         moved=$((moved + 1))
     fi
-done < <(grep -v '^#' "$(dirname "$0")/list" | grep -F -- "${2:-}" | sed 's/ *| */|/g')
+done < <(grep -v '^#' "$(dirname "$0")/list" | grep -F -- "${2:-}" | sed -E 's/ +\| +/\t/g; s/\\\|/|/g')
 echo "$lines figures, $moved moved"
 [ "$lines" -gt 0 ] && [ "$moved" = 0 ]
