@@ -41,7 +41,7 @@ const char *analysis_points_procedures(const GPtrArray *points)
         for (guint p = 0; p < c->n_policies; p++)
             if (c->procedures[p])
                 g_string_append_printf(list, "%s%s under %s", list->len ? ", " : "",
-                                       c->procedures[p], c->policies[p]);
+                                       c->procedures[p], analysis_policy_label(c, p));
         return g_intern_string(list->str);
     }
     return NULL;

@@ -268,8 +268,11 @@ static void tell_replications(analysis_plot *p, const GArray *chosen)
     }
     p->replication = is_same ? analysis_print("replication %" G_GINT64_FORMAT, first->replication)
                              : analysis_print("replications %s", list->str);
-    analysis_plot_note(p, "The figure shows %s%s%s", p->replication, chosen->len > 1 ? "" : ", ",
-                       chosen->len > 1 ? "" : analysis_typical_words(first));
+    if (chosen->len > 1 || p->options->replication > 0)
+        analysis_plot_note(p, "The figure shows %s", p->replication);
+    else
+        analysis_plot_note(p, "The figure shows %s, %s", p->replication,
+                           analysis_typical_words(first));
 }
 
 static void label_with_run_loss(analysis_plot *p, guint g, int64_t run_id)
@@ -299,6 +302,9 @@ static analysis_typical replication_to_draw(analysis_plot *p, guint g, const GAr
     const int64_t first_id = g_array_index(run_ids, int64_t, 0);
     if (run_ids->len == 1)
         return (analysis_typical){.run_id = first_id};
+    const int64_t asked = p->options->replication;
+    if (asked > 0)
+        return (analysis_typical){.run_id = run_of_replication(p, g, asked), .replication = asked};
     if (chosen->len > 0) {
         analysis_typical same = g_array_index(chosen, analysis_typical, 0);
         same.run_id = run_of_replication(p, g, same.replication);

@@ -2,6 +2,7 @@
 
 #include "analysis/selection/select_versions.h"
 
+#include "analysis/base/format.h"
 #include "analysis/results/versions.h"
 
 static guint count_run_versions(analysis_results *r, const GArray *run_ids)
@@ -115,21 +116,88 @@ void analysis_keep_versions(analysis_results *r, const analysis_select_options *
         narrow_to_versions(r, runs, of_file);
 }
 
-/* SQL: the last run of each version and replication, if all versions at its point have that
- * replication. The argument is a JSON array of [run_id, version]. Points with a single version
- * count only if there are no others. */
-#define PAIRED_VERSIONS \
+const char *analysis_version_name(guint number)
+{
+    return analysis_print("version %u", number);
+}
+
+bool analysis_is_version_name(const char *word)
+{
+    return g_str_has_prefix(word, "version ");
+}
+
+GArray *analysis_chosen_versions(const char *const *words, guint count, GError **error)
+{
+    g_autoptr(GArray) numbers = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (; words && *words; words++) {
+        if (!analysis_is_version_name(*words))
+            continue;
+        guint n = count;
+        while (n > 0 && !g_str_equal(*words, analysis_version_name(n)))
+            n--;
+        if (n == 0 || g_strv_contains(words + 1, *words)) {
+            analysis_bad(error, "--policies: `%s` %s", *words, n > 0 ? "is named twice"
+                         : analysis_print("does not exist; the last is `version %u`", count));
+            return NULL;
+        }
+        g_array_append_val(numbers, n);
+    }
+    if (numbers->len == 1) {
+        analysis_bad(error, "--policies: name at least two versions, such as "
+                            "'version 1,version 2'");
+        return NULL;
+    }
+    if (numbers->len == 0)
+        for (guint n = 1; n <= count; n++)
+            g_array_append_val(numbers, n);
+    return g_steal_pointer(&numbers);
+}
+
+/* SQL: the table `numbered`, with the last run of each version, point and replication. The argument
+ * is a JSON array of [run_id, version]. Points with a single version count only if there are no
+ * others. */
+#define NUMBERED_VERSIONS \
     "WITH own AS (SELECT max(run_id) AS run_id, min(run_id) AS first, j.value ->> 1 AS version," \
     "  " ANALYSIS_NETWORK_POINT " AS point, " ANALYSIS_REPLICATION " AS seeds" \
     "  FROM json_each('[%s]') j JOIN run ON run_id = j.value ->> 0 GROUP BY 3, 4, 5)," \
-    " at_point AS (SELECT point, count(DISTINCT version) AS n FROM own GROUP BY 1)," \
-    " counted AS (SELECT *, count(*) OVER (PARTITION BY point, seeds) AS sharing," \
-    "  min(first) OVER (PARTITION BY version) AS age FROM own JOIN at_point USING (point))" \
-    " SELECT run_id FROM counted WHERE sharing = n" \
-    "  AND (n > 1 OR (SELECT max(n) FROM at_point) = 1) ORDER BY age, run_id"
+    " shared AS (SELECT point FROM own GROUP BY 1 HAVING count(DISTINCT version) > 1)," \
+    " aged AS (SELECT *, min(first) OVER (PARTITION BY version) AS age FROM own" \
+    "  WHERE point IN shared OR NOT EXISTS (SELECT 1 FROM shared))," \
+    " numbered AS (SELECT *, dense_rank() OVER (ORDER BY age) AS number FROM aged)"
+
+static void clear_version_runs(gpointer version)
+{
+    g_array_unref(((analysis_version_runs *)version)->run_ids);
+}
+
+/* A run is paired if all chosen versions at its point have its replication. */
+static GArray *read_paired_versions(analysis_results *r, const char *runs, const GArray *numbers)
+{
+    g_autoptr(GString) list = g_string_new(NULL);
+    ANALYSIS_EACH_IN(const guint, number, numbers)
+        g_string_append_printf(list, "%s%u", list->len > 0 ? ", " : "", *number);
+    g_autoptr(sqlite3_stmt) s = analysis_query(r, 0, NUMBERED_VERSIONS ","
+        " chosen AS (SELECT numbered.*, j.key AS place, count(*) OVER (PARTITION BY point, seeds)"
+        "  AS n FROM numbered JOIN json_each('[%s]') j ON j.value = number)"
+        " SELECT number, run_id FROM chosen WHERE (point, n) IN"
+        "  (SELECT point, count(DISTINCT number) FROM chosen GROUP BY 1) ORDER BY place, run_id",
+        runs, list->str);
+    GArray *versions = g_array_new(FALSE, FALSE, sizeof(analysis_version_runs));
+    g_array_set_clear_func(versions, clear_version_runs);
+    analysis_version_runs last = {0};
+    while (analysis_row(r, s)) {
+        const char *name = analysis_version_name((guint)sqlite3_column_int(s, 0));
+        if (name != last.name) {
+            last = (analysis_version_runs){name, g_array_new(FALSE, FALSE, sizeof(int64_t))};
+            g_array_append_val(versions, last);
+        }
+        g_array_append_val(last.run_ids, (int64_t){sqlite3_column_int64(s, 1)});
+    }
+    return versions;
+}
 
 GArray *analysis_paired_versions(analysis_results *r, const GArray *run_ids, const char *policy,
-                                 GError **error)
+                                 const char *const *words, GError **error)
 {
     g_autofree char *all = analysis_ids(run_ids);
     g_autoptr(GPtrArray) labels = analysis_texts(r, "SELECT DISTINCT policy FROM run"
@@ -146,11 +214,13 @@ GArray *analysis_paired_versions(analysis_results *r, const GArray *run_ids, con
     ANALYSIS_EACH_IN(const analysis_version, v, versions)
         g_string_append_printf(list, "%s[%" G_GINT64_FORMAT ", %" G_GINT64_FORMAT "]",
                                list->len > 0 ? ", " : "", v->run_id, v->version);
-    g_autoptr(GArray) paired = g_array_new(FALSE, FALSE, sizeof(int64_t));
-    g_autoptr(sqlite3_stmt) s = analysis_query(r, 0, PAIRED_VERSIONS, list->str);
-    while (analysis_row(r, s))
-        g_array_append_val(paired, (int64_t){sqlite3_column_int64(s, 0)});
-    if (count_run_versions(r, paired) >= 2)
+    const guint count = (guint)analysis_number(r, NUMBERED_VERSIONS
+        " SELECT count(DISTINCT number) FROM numbered", list->str);
+    g_autoptr(GArray) numbers = analysis_chosen_versions(words, count, error);
+    if (!numbers)
+        return NULL;
+    g_autoptr(GArray) paired = read_paired_versions(r, list->str, numbers);
+    if (paired->len >= 2)
         return g_steal_pointer(&paired);
     analysis_bad(error, "%s: has no two versions of `%s` with a common replication", r->path,
                  label);

@@ -10,7 +10,24 @@
  * there are two or more. */
 void analysis_keep_versions(analysis_results *results, const analysis_select_options *options,
                             bool prefers_current, GPtrArray *runs);
-/* The runs (int64_t) of a policy that can be paired across its versions, by version, and without
- * repeated runs. NULL with *error if the policy has fewer than two versions among `run_ids`. */
+
+/* Versions are numbered from 1 in the order of their first runs, and called "version 1". The name
+ * is interned. */
+const char *analysis_version_name(guint number);
+/* Does a word of --policies mean a version rather than a policy? */
+bool analysis_is_version_name(const char *word);
+/* The numbers (guint) of the versions that `words` names, in that order, or else all from 1 to
+ * `count`. `words` may be NULL. NULL with *error unless it names none, or several that exist and
+ * differ. */
+GArray *analysis_chosen_versions(const char *const *words, guint count, GError **error);
+
+typedef struct analysis_version_runs {
+    const char *name;
+    GArray *run_ids;            /* int64_t */
+} analysis_version_runs;
+
+/* The versions (analysis_version_runs) of a policy that `words` chooses, each with the runs that
+ * can be paired with the others, and without repeated runs. NULL with *error if there are fewer
+ * than two among `run_ids`. */
 GArray *analysis_paired_versions(analysis_results *results, const GArray *run_ids,
-                                 const char *policy, GError **error);
+                                 const char *policy, const char *const *words, GError **error);
