@@ -10,6 +10,7 @@ typedef struct analysis_defaults {
     /* The value that a run would have recorded if its scenario had not set the key; NULL if that is
      * unknown. Free with g_free. */
     char *(*of)(analysis_results *results, int64_t run_id, const char *key);
+    bool (*is_used)(analysis_results *results, int64_t run_id, const char *key);  /* used_keys.h */
 } analysis_defaults;
 
 void analysis_use_defaults(analysis_defaults defaults);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "models/config/groups.h"
+#include "models/config/static_dhaad_keys.h"
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/value.h"
 
@@ -62,4 +63,21 @@ char *sim_recorded_default(analysis_results *results, int64_t run_id, const char
     g_autofree char *problem = NULL;
     char *value = *text ? sim_value_normalise(key, text, NULL, &problem) : NULL;
     return value ? value : g_strdup(text);
+}
+
+bool sim_recorded_key_is_used(analysis_results *results, int64_t run_id, const char *path)
+{
+    static const char *const conditions[] = {
+        [MODEL_STATIC_NEVER] = "0",
+        [MODEL_STATIC_ALWAYS] = "1",
+        [MODEL_STATIC_IF_SWITCHED] = "value IN ('leave', 'haha', 'forged-switch')"
+                                     " AND (key GLOB '*.kind' OR key GLOB '*.failure')",
+        [MODEL_STATIC_IF_HAHA] = "key = 'system.kind' AND value = 'haha'"};
+    if (!g_str_has_prefix(path, "policy."))
+        return true;
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, run_id,
+        "SELECT 1 FROM run_param WHERE run_id = ?1"
+        " AND (key = 'policy.name' AND value <> 'static-dhaad' OR %s)",
+        conditions[model_static_dhaad_use(analysis_key_name(path) + 1)]);
+    return analysis_row(results, s);
 }

@@ -8,3 +8,5 @@
  * key. It may depend on the run's policy, profile or model, or be the value of another key. NULL if
  * it is unknown, as for the keys of a policy from a file. Free with g_free. */
 char *sim_recorded_default(analysis_results *results, int64_t run_id, const char *path);
+/* Implements analysis_run_uses_key. */
+bool sim_recorded_key_is_used(analysis_results *results, int64_t run_id, const char *path);
