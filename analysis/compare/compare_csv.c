@@ -7,7 +7,7 @@
 
 #define COLUMNS "policy,metric,unit,replications,mean,ci_low,ci_high,censored," \
                 "difference,difference_ci_low,difference_ci_high,p_holm,verdict,not_counted," \
-                "policy_settings\n"
+                "policy_settings,scenario,experiments,set\n"
 
 /* These three append a comma and a field, which is empty for NULL or NAN. */
 static void put_csv_words(GString *out, const char *text)
@@ -43,6 +43,18 @@ static void put_csv_difference(const analysis_comparison *c, const analysis_comp
     put_csv_words(out, has && m->judged ? analysis_not_counted(c, m, policy) : NULL);
 }
 
+static void put_csv_origin(const analysis_comparison *c, GString *out)
+{
+    g_autoptr(GString) numbers = g_string_new(NULL), sets = g_string_new(NULL);
+    ANALYSIS_EACH_IN(const int64_t, number, c->experiments)
+        g_string_append_printf(numbers, "%s%" G_GINT64_FORMAT, numbers->len ? "," : "", *number);
+    ANALYSIS_EACH(const char, set, c->common_sets)
+        g_string_append_printf(sets, "%s%s", sets->len ? ", " : "", set);
+    put_csv_words(out, c->scenario);
+    put_csv_words(out, numbers->len > 0 ? numbers->str : NULL);
+    put_csv_words(out, sets->len > 0 ? sets->str : NULL);
+}
+
 static bool has_csv_rows(const analysis_comparison *c, const analysis_compared *m)
 {
     bool has_value = false;
@@ -70,6 +82,7 @@ static void put_csv_comparison(const analysis_comparison *c, const char *point, 
             put_csv_value(out, cell->accuracy.lower_bound);
             put_csv_difference(c, m, policy, out);
             put_csv_words(out, c->replacements ? c->replacements[policy] : NULL);
+            put_csv_origin(c, out);
             g_string_append_c(out, '\n');
         }
 }

@@ -6,29 +6,34 @@
 
 /* Only a policy that reassigns nodes, or tries to, uses its procedure. The oracle has no value of
  * these metrics. */
-static bool uses_switch_procedure(const analysis_comparison *c, guint policy)
+static const char *switch_procedure_of(analysis_results *r, const char *ids)
 {
-    static const char *const counts[] = {"moves_per_mn_hour", "warm_up_moves", "moves_failed"};
-    for (size_t i = 0; i < G_N_ELEMENTS(counts); i++)
-        if (analysis_compare_mean(&(analysis_compare_side){c, policy}, counts[i]) > 0)
-            return true;
-    return false;
+    g_autofree char *procedure = analysis_text(r,
+        "SELECT p.value FROM metric m JOIN run_param p USING (run_id) WHERE run_id IN (%s)"
+        " AND name IN ('moves_per_mn_hour', 'warm_up_moves', 'moves_failed') AND node_id IS NULL"
+        " AND m.value > 0 AND key = 'policy.handover' LIMIT 1", ids);
+    return g_intern_string(procedure);
+}
+
+const char **analysis_switch_procedures(analysis_results *r, const GPtrArray *columns)
+{
+    g_autofree const char **used = g_new0(const char *, columns->len);
+    const char *first = NULL;
+    bool differ = false;
+    for (guint i = 0; i < columns->len; i++) {
+        used[i] = switch_procedure_of(r, columns->pdata[i]);
+        first = first ? first : used[i];
+        differ |= used[i] && used[i] != first;
+    }
+    return differ ? g_steal_pointer(&used) : NULL;
 }
 
 void analysis_compare_read_procedures(analysis_comparison *c, analysis_results *r)
 {
-    const analysis_pairing *pair = g_ptr_array_index(c->pairs, 0);
-    g_autofree const char **used = g_new0(const char *, c->n_policies);
-    const char *first = NULL;
-    bool differ = false;
-    for (guint p = 0; p < c->n_policies; p++) {
-        g_autofree char *procedure = uses_switch_procedure(c, p)
-            ? analysis_recorded(r, pair->run_ids[p], "policy.handover") : NULL;
-        used[p] = g_intern_string(procedure);
-        first = first ? first : used[p];
-        differ |= used[p] && used[p] != first;
-    }
-    c->procedures = differ ? g_steal_pointer(&used) : NULL;
+    g_autoptr(GPtrArray) columns = g_ptr_array_new_with_free_func(g_free);
+    for (guint p = 0; p < c->n_policies; p++)
+        g_ptr_array_add(columns, analysis_compare_ids(c, p));
+    c->procedures = analysis_switch_procedures(r, columns);
 }
 
 const char *analysis_points_procedures(const GPtrArray *points)

@@ -7,6 +7,7 @@
 #include "analysis/report/report_html.h"
 #include "analysis/results/defaults.h"
 #include "analysis/results/setting.h"
+#include "analysis/results/used_keys.h"
 #include "analysis/results/versions.h"
 
 /* Keys that do not shape the results, or that report_scenario.c and report_methods.c describe in
@@ -68,7 +69,7 @@ static GPtrArray *varied_keys(const analysis_page *page)
     return keys;
 }
 
-/* Returns the interned labels of the policies whose runs have `key`, or of all policies if `key` is
+/* Returns the interned labels of the policies whose runs use `key`, or of all policies if `key` is
  * NULL. */
 static GPtrArray *policies_with(const analysis_page *page, const char *key)
 {
@@ -78,7 +79,8 @@ static GPtrArray *policies_with(const analysis_page *page, const char *key)
         if (g_ptr_array_find(policies, policy, NULL))
             continue;
         g_autofree char *value = key ? analysis_parameter(page->results, runs, key) : NULL;
-        if (!key || value)
+        const int64_t run_id = g_array_index(runs->run_ids, int64_t, 0);
+        if (!key || (value && analysis_run_uses_key(page->results, run_id, key)))
             g_ptr_array_add(policies, (gpointer)policy);
     }
     return policies;
@@ -227,7 +229,8 @@ GPtrArray *analysis_report_settings(const analysis_page *page)
             continue;
         g_autofree char *usual = defaults.of && !g_regex_match(defining, key, 0, NULL)
             ? defaults.of(page->results, sqlite3_column_int64(s, 3), key) : NULL;
-        if (g_strcmp0(usual, value) != 0)
+        if (g_strcmp0(usual, value) != 0 &&
+            analysis_run_uses_key(page->results, sqlite3_column_int64(s, 3), key))
             add_setting(all, known, (setting){key, value, NULL, usual != NULL}, policy);
     }
     return all;

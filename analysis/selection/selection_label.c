@@ -6,6 +6,7 @@
 
 #include "analysis/base/format.h"
 #include "analysis/results/setting.h"
+#include "analysis/results/used_keys.h"
 #include "analysis/results/versions.h"
 
 static void add_text_once(GPtrArray *texts, const char *interned)
@@ -54,6 +55,67 @@ static void put_replacement(analysis_results *r, const analysis_experiment_run *
         g_string_append(text, ", other policy file");
     if (text->len > 0)
         g_hash_table_insert(out, (gpointer)x->at[ANALYSIS_AT_POLICY],
+                            (gpointer)g_intern_string(text->str));
+}
+
+/* The values of --set of the selection's experiment at this index; interned. */
+static GPtrArray *sets_of_experiment(const analysis_selection *s, guint index)
+{
+    GPtrArray *sets = g_ptr_array_new();
+    g_auto(GStrv) lines = g_strsplit(s->sets->pdata[index], "\n", -1);
+    for (char **line = lines; *line; line++)
+        if (**line)
+            add_text_once(sets, g_intern_string(*line));
+    return sets;
+}
+
+static GPtrArray *common_sets_of(const analysis_selection *s)
+{
+    GPtrArray *common = sets_of_experiment(s, 0);
+    for (guint i = 1; i < s->sets->len; i++) {
+        g_autoptr(GPtrArray) own = sets_of_experiment(s, i);
+        for (guint k = common->len; k-- > 0;)
+            if (!g_ptr_array_find(own, common->pdata[k], NULL))
+                g_ptr_array_remove_index(common, k);
+    }
+    return common;
+}
+
+/* Do all runs of x's policy have its value of this key, although only some experiments set it? */
+static bool is_set_for_policy(analysis_results *r, const analysis_run_set *t,
+                              const analysis_selection *s, const analysis_experiment_run *x,
+                              const char *key)
+{
+    const char *value = analysis_settings_value(analysis_settings_of(r, x->run_id), key);
+    if (!value || !analysis_is_policy_key(key) ||
+        g_ptr_array_find(x->experiment->keys, key, NULL) ||
+        analysis_is_in_label(key, value, x->at[ANALYSIS_AT_POLICY]))
+        return false;
+    g_autoptr(GPtrArray) common = common_sets_of(s);
+    ANALYSIS_EACH(const char, set, common)
+        if (g_str_has_prefix(set, key) && set[strlen(key)] == '=')
+            return false;
+    ANALYSIS_EACH(const analysis_experiment_run, y, t->runs)
+        if (y->at[ANALYSIS_AT_POLICY] == x->at[ANALYSIS_AT_POLICY] &&
+            analysis_settings_value(analysis_settings_of(r, y->run_id), key) != value)
+            return false;
+    return analysis_run_uses_key(r, x->run_id, key);
+}
+
+static void put_own_sets(analysis_results *r, const analysis_run_set *t, const char *policy,
+                         analysis_selection *s)
+{
+    const analysis_experiment_run *x = analysis_run_of_policy(t->runs, policy);
+    g_autoptr(GString) text = g_string_new(g_hash_table_lookup(s->replacements, policy));
+    ANALYSIS_EACH(const char, key, x->experiment->overridden) {
+        if (strstr(text->str, analysis_print("%s=", key)) || !is_set_for_policy(r, t, s, x, key))
+            continue;
+        const char *value = analysis_settings_value(analysis_settings_of(r, x->run_id), key);
+        g_string_append_printf(text, "%s%s=%s", text->len ? ", " : "", key,
+                               analysis_setting_text(key, value));
+    }
+    if (text->len > 0)
+        g_hash_table_insert(s->own_settings, (gpointer)policy,
                             (gpointer)g_intern_string(text->str));
 }
 
@@ -157,7 +219,8 @@ analysis_selection *analysis_selection_new(analysis_results *r, const GPtrArray 
     *s = (analysis_selection){.run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t)),
                               .numbers = g_array_new(FALSE, FALSE, sizeof(int64_t)),
                               .policies = g_ptr_array_new(), .sets = g_ptr_array_new(),
-                              .replacements = g_hash_table_new(g_str_hash, g_str_equal)};
+                              .replacements = g_hash_table_new(g_str_hash, g_str_equal),
+                              .own_settings = g_hash_table_new(g_str_hash, g_str_equal)};
     put_selected_runs(r, t, s);
     ANALYSIS_EACH(const char, policy, s->policies) {
         const analysis_experiment_run *x = analysis_run_of_policy(t->runs, policy);
@@ -170,6 +233,8 @@ analysis_selection *analysis_selection_new(analysis_results *r, const GPtrArray 
     g_autoptr(GHashTable) points = analysis_coordinates(t->runs, ANALYSIS_AT_POINT);
     s->has_one_point = g_hash_table_size(points) == 1 && !g_hash_table_contains(points, NULL);
     put_experiments_settings(shown, s);
+    ANALYSIS_EACH(const char, policy, s->policies)
+        put_own_sets(r, t, policy, s);
     put_selection_line(r, experiments, shown, t, s);
     return s;
 }
@@ -183,6 +248,7 @@ void analysis_selection_free(analysis_selection *s)
     g_ptr_array_unref(s->policies);
     g_ptr_array_unref(s->sets);
     g_hash_table_unref(s->replacements);
+    g_hash_table_unref(s->own_settings);
     g_free(s);
 }
 
@@ -206,29 +272,14 @@ const char *analysis_replacing_settings(const analysis_results *r, const char *p
     return r->selection ? g_hash_table_lookup(r->selection->replacements, policy) : NULL;
 }
 
-/* The values of --set of the selection's experiment at this index; interned. */
-static GPtrArray *sets_of_experiment(const analysis_selection *s, guint index)
+const char *analysis_own_settings(const analysis_results *r, const char *policy)
 {
-    GPtrArray *sets = g_ptr_array_new();
-    g_auto(GStrv) lines = g_strsplit(s->sets->pdata[index], "\n", -1);
-    for (char **line = lines; *line; line++)
-        if (**line)
-            add_text_once(sets, g_intern_string(*line));
-    return sets;
+    return r->selection ? g_hash_table_lookup(r->selection->own_settings, policy) : NULL;
 }
 
 GPtrArray *analysis_common_sets(const analysis_results *r)
 {
-    if (!r->selection)
-        return g_ptr_array_new();
-    GPtrArray *common = sets_of_experiment(r->selection, 0);
-    for (guint i = 1; i < r->selection->sets->len; i++) {
-        g_autoptr(GPtrArray) own = sets_of_experiment(r->selection, i);
-        for (guint k = common->len; k-- > 0;)
-            if (!g_ptr_array_find(own, common->pdata[k], NULL))
-                g_ptr_array_remove_index(common, k);
-    }
-    return common;
+    return r->selection ? common_sets_of(r->selection) : g_ptr_array_new();
 }
 
 static void append_sets(GString *text, const GPtrArray *sets)

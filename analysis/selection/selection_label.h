@@ -12,6 +12,7 @@ typedef struct analysis_selection {
     GArray *numbers;            /* int64_t: the experiments that the runs come from */
     GPtrArray *sets;            /* for each of them: analysis_experiment.sets */
     GHashTable *replacements;   /* see analysis_replacing_settings */
+    GHashTable *own_settings;   /* see analysis_own_settings */
     const char *swept;          /* their swept keys, each between line feeds */
     const char *code;           /* the code version of the last of them */
     const char *name;           /* "experiment 7", or "experiments 2,7" */
@@ -37,6 +38,8 @@ bool analysis_is_one_table(const analysis_results *results);
 /* If a later `run` has replaced this policy: the keys in which it differs from the policy that it
  * replaced, as "policy.light=50 %". Otherwise NULL. */
 const char *analysis_replacing_settings(const analysis_results *results, const char *policy);
+/* The same, together with the policy's values of --set that some selected experiment lacks. */
+const char *analysis_own_settings(const analysis_results *results, const char *policy);
 /* The values of --set that all selected experiments have, as "KEY=VALUE"; interned. */
 GPtrArray *analysis_common_sets(const analysis_results *results);
 /* "experiments 2,7 with traffic.load=50 % (7 with policy.light=5 %)", or NULL. Do not free it. */
