@@ -4,6 +4,11 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+
+#include "analysis/base/format.h"
+
+#define MARK " Hash of the runs: "
 
 static void describe_svg(GString *picture, const char *text)
 {
@@ -50,12 +55,11 @@ static void describe_png(GString *picture, const char *text)
 /* A text string of a PDF: UTF-16, big-endian, in hexadecimal digits. */
 static char *pdf_text(const char *text)
 {
-    GString *out = g_string_new("<FEFF");
+    GString *out = g_string_new(NULL);
     glong n = 0;
     g_autofree gunichar2 *units = g_utf8_to_utf16(text, -1, NULL, &n, NULL);
     for (glong i = 0; i < n; i++)
         g_string_append_printf(out, "%04X", units[i]);
-    g_string_append_c(out, '>');
     return g_string_free(out, FALSE);
 }
 
@@ -82,8 +86,8 @@ static void describe_pdf(GString *pdf, const char *text)
     unsigned long object = strtoul(size, NULL, 10), catalog = strtoul(root, NULL, 10);
     g_autofree char *title = pdf_text(text);
     gsize info = pdf->len;
-    g_string_append_printf(pdf, "%lu 0 obj\n<< /Title %s /Creator (mip6sim) >>\nendobj\n", object,
-                           title);
+    g_string_append_printf(pdf, "%lu 0 obj\n<< /Title <FEFF%s> /Creator (mip6sim) >>\nendobj\n",
+                           object, title);
     gsize update = pdf->len;
     g_autofree char *common = g_strdup_printf(
         "/Size %lu /Root %lu 0 R /Info %lu 0 R /Prev %" G_GSIZE_FORMAT, object + (table ? 1 : 2),
@@ -113,4 +117,33 @@ bool analysis_picture_describe(const char *path, analysis_format format, const c
     g_autoptr(GString) picture = g_string_new_len(data, (gssize)length);
     describe[format](picture, valid);
     return g_file_set_contents(path, picture->str, (gssize)picture->len, error);
+}
+
+const char *analysis_picture_mark(const analysis_subject *subject)
+{
+    g_autoptr(GPtrArray) runs = analysis_texts(subject->results,
+        "SELECT policy || fingerprint FROM run WHERE run_id IN (%s) ORDER BY 1", subject->ids);
+    g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+    ANALYSIS_EACH(const guchar, run, runs)
+        g_checksum_update(sum, run, -1);
+    return analysis_print(MARK "%.12s.", g_checksum_get_string(sum));
+}
+
+static bool picture_has_text(const char *data, gsize length, const char *text)
+{
+    g_autofree char *in_pdf = pdf_text(text);
+    return memmem(data, length, text, strlen(text)) || memmem(data, length, in_pdf, strlen(in_pdf));
+}
+
+bool analysis_picture_is_outdated(const analysis_subject *subject, const char *path)
+{
+    g_autofree char *data = NULL;
+    gsize length;
+    struct stat st;
+    if (stat(path, &st) != 0 || !g_file_get_contents(path, &data, &length, NULL))
+        return false;
+    if (picture_has_text(data, length, MARK))
+        return !picture_has_text(data, length, analysis_picture_mark(subject));
+    return (double)st.st_mtime < analysis_number(subject->results,
+        "SELECT unixepoch(max(started_at)) FROM run WHERE run_id IN (%s)", subject->ids);
 }

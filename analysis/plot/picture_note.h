@@ -8,3 +8,9 @@
  * an SVG, text chunk Description of a PNG, or title of a PDF. */
 bool analysis_picture_describe(const char *path, analysis_format format, const char *text,
                                GError **error);
+
+/* A sentence for that description, which identifies the subject's runs; interned. */
+const char *analysis_picture_mark(const analysis_subject *subject);
+/* Is there a picture of other runs than the subject's at this path? One without a mark, as earlier
+ * releases drew it, counts if it is older than one of the subject's runs. */
+bool analysis_picture_is_outdated(const analysis_subject *subject, const char *path);
