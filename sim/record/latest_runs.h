@@ -4,6 +4,11 @@
 
 #pragma once
 
+/* Orders group_concat by `key`, which SQLite guarantees only in a window. */
+#define VIEW_BY_KEY(partition) \
+    " OVER (PARTITION BY " partition " ORDER BY key" \
+    " ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING)"
+
 /* Orders runs by when they were last requested, as the reading commands do (ANALYSIS_RECENCY). */
 #define LATEST_RECENCY \
     "ifnull((SELECT max((request_id << 32) + position) FROM request q" \
@@ -15,8 +20,8 @@
     "  WHERE status = 'complete' GROUP BY scenario)," \
     " done AS (SELECT run_id, scenario, policy, config_sha256, replication, series," \
     "  policy_sha256, " LATEST_RECENCY " AS recency," \
-    "  seed || ifnull((SELECT group_concat(' ' || value, '') FROM run_param p" \
-    "   WHERE p.run_id = run.run_id" \
+    "  seed || ifnull((SELECT group_concat(' ' || value, '')" VIEW_BY_KEY("p.run_id") \
+    "   FROM run_param p WHERE p.run_id = run.run_id" \
     "   AND key IN ('scenario.decision-seed', 'scenario.traffic-seed')), '') AS seeds" \
     "  FROM run JOIN version USING (scenario, code_version)" \
     "  LEFT JOIN run_program USING (run_id) LEFT JOIN run_policy USING (run_id)" \
@@ -41,11 +46,11 @@
     " varied AS (SELECT scenario, scope, key FROM (SELECT scenario, scope, key, count(*) AS n," \
     "   min(value) <> max(value) AS differs FROM param GROUP BY 1, 2, 3)" \
     "  JOIN size USING (scenario, scope) WHERE differs OR n < configs)," \
-    " listed AS (SELECT run_id, group_concat(key || ' = ' || value, ', ') AS settings FROM" \
-    "  (SELECT run_id, key, value FROM param WHERE (scenario, scope, key) IN varied" \
-    "   ORDER BY run_id, key) GROUP BY run_id)," \
+    " listed AS (SELECT DISTINCT run_id, group_concat(key || ' = ' || value, ', ')" \
+    VIEW_BY_KEY("run_id") " AS settings FROM param WHERE (scenario, scope, key) IN varied)," \
     " described AS (SELECT scenario, policy, config_sha256, ifnull(settings, '') AS settings," \
-    "  (SELECT group_concat(value) FROM run_param p WHERE p.run_id = config.run_id" \
+    "  (SELECT group_concat(key || value)" VIEW_BY_KEY("p.run_id") \
+    "   FROM run_param p WHERE p.run_id = config.run_id" \
     "   AND key GLOB 'record.*' AND key <> 'record.pcap') AS recording" \
     "  FROM config LEFT JOIN listed USING (run_id))"
 
