@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
+#include "analysis/results/input_paths.h"
 #include "analysis/results/setting.h"
 #include "analysis/results/used_keys.h"
 #include "analysis/results/versions.h"
@@ -256,10 +257,8 @@ void analysis_selection_apply(analysis_results *r, analysis_selection *s)
 {
     r->selection = s;
     r->free_selection = analysis_selection_free;
-    if (analysis_has_table(r, "sweep_point"))
-        analysis_execute(r, "CREATE TEMP VIEW sweep_point AS SELECT * FROM main.sweep_point"
-                            " WHERE instr(%s, char(10) || key || char(10))",
-                         analysis_sql_text(s->swept));
+    analysis_restrict_points(r, analysis_print("instr(%s, char(10) || key || char(10))",
+                                               analysis_sql_text(s->swept)));
 }
 
 bool analysis_is_one_table(const analysis_results *r)

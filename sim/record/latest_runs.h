@@ -28,13 +28,17 @@
     "  WHERE status = 'complete')"
 
 /* `param`: the keys of one run of each configuration, except those that name or repeat it. A key
- * of [policy] or [system] is compared only among the runs of its policy, which is its scope. */
+ * of [policy] or [system] is compared only among the runs of its policy, which is its scope.
+ * A trace that has several paths is given by the last one. */
 #define LATEST_PARAM \
     "config AS (SELECT scenario, policy, config_sha256, min(run_id) AS run_id FROM done" \
     "  GROUP BY 1, 2, 3)," \
-    " param AS (SELECT run_id, scenario, key, value, CASE WHEN key GLOB 'policy.*'" \
+    " param AS (SELECT run_id, scenario, key, ifnull((SELECT path FROM experiment_input e" \
+    "   WHERE e.key = i.key AND e.sha256 = i.sha256 ORDER BY is_swept DESC, request_id DESC)," \
+    "   value) AS value, CASE WHEN key GLOB 'policy.*'" \
     "   OR key GLOB 'system.*' THEN policy ELSE '' END AS scope" \
-    "  FROM config JOIN run_param USING (run_id) WHERE key NOT GLOB 'record.*'" \
+    "  FROM config JOIN run_param USING (run_id) LEFT JOIN run_input i USING (run_id, key)" \
+    "  WHERE key NOT GLOB 'record.*'" \
     "  AND key NOT IN ('policy.name', 'policy.profile', 'scenario.name', 'scenario.seed'," \
     "   'scenario.replications', 'scenario.traffic-seed', 'scenario.decision-seed'))"
 

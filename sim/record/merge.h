@@ -30,6 +30,7 @@ bool sim_record_has_shard(sim_record *record, const char *shard);
 typedef struct sim_merge {
     int64_t from;       /* run_id in the shard */
     int64_t to;         /* run_id in the results file; before merging, the wanted one or 0 */
+    const struct sim_row_request *request;      /* see sim_record_request_new_run */
 } sim_merge;
 
 /* Append runs of a shard in one transaction: all or none. They must have ended, and no run may be

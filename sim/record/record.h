@@ -53,6 +53,7 @@ typedef struct sim_run_start {
     const char *const *point;       /* like params, for a sweep; may be NULL */
     const char *series, *invocation;    /* table run_program; NULL unless a program is the policy */
     const char *policy_sha256;      /* table run_policy; NULL if the policy is built in */
+    const struct sim_row_request *request;      /* see sim_record_request_new_run */
 } sim_run_start;
 
 /* One run at a time. The sink is valid until sim_record_finish. Returns NULL with *error. */

@@ -88,6 +88,18 @@ static bool add_step_results(sim_regress_outcome *outcome, const regress_step *s
     return true;
 }
 
+/* The values that [regress] overrides in a task's scenario. */
+static char **sets_of_case(void *user, const sim_task *task)
+{
+    const regress_step *step = user;
+    g_autoptr(GStrvBuilder) sets = g_strv_builder_new();
+    ANALYSIS_EACH_IN(const sim_step_part, part, step->parts)
+        for (char **o = part->of->options; part->of->plan == task->plan && *o; o += 2)
+            if (g_str_equal(o[0], "--set"))
+                g_strv_builder_add(sets, o[1]);
+    return g_strv_builder_end(sets);
+}
+
 static int run_step_into(sim_regress_outcome *outcome, const GArray *parts,
                          sim_step_failure on_failure, const char *out)
 {
@@ -97,11 +109,13 @@ static int run_step_into(sim_regress_outcome *outcome, const GArray *parts,
                          .is_silent = on_failure == SIM_STEP_SKIP_SILENTLY};
     ANALYSIS_EACH_IN(const sim_step_part, part, parts)
         sim_tasks_add(tasks, part->of->plan, 1, part->replications);
+    const char *command = outcome->purpose == SIM_FOR_BLESS ? "bless" : "regress";
     /* Without --out, results are temporary, so an interrupted batch cannot be continued. */
     const sim_batch batch = {
         .out = out, .jobs = outcome->jobs, .launch = outcome->options->launch,
-        .what = outcome->purpose == SIM_FOR_BLESS ? "bless" : "regress", .progress = true,
+        .what = command, .progress = true, .may_continue = true,
         .again = !outcome->options->out, .is_silent = step.is_silent,
+        .command = outcome->options->out ? command : NULL, .sets_of = sets_of_case,
         .failed = on_failure == SIM_STEP_STOP ? NULL : skip_failed_case, .user = &step};
     int code = sim_batch_run(&batch, (const sim_task *)(void *)tasks->data, tasks->len, run_ids);
     outcome->runs += tasks->len;

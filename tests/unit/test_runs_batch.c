@@ -193,7 +193,7 @@ Test(runs_batch, the_same_task_twice_is_one_run)
 {
     g_autoptr(GPtrArray) plans = plans_of("1");
     const sim_plan *plan = g_ptr_array_index(plans, 0);
-    sim_task tasks[] = {{plan, 5, 1, 0}, {plan, 5, 1, 0}, {plan, 6, 1, 0}};
+    sim_task tasks[] = {{plan, 5, 1, 0, NULL}, {plan, 5, 1, 0, NULL}, {plan, 6, 1, 0, NULL}};
     g_autoptr(GArray) ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
     sim_batch batch = {.out = "x.db", .jobs = 3, .what = "test"};
     cr_assert_eq(sim_batch_run(&batch, tasks, 3, ids), 0);
@@ -419,7 +419,7 @@ Test(runs_batch, a_worker_that_fails_is_named)
     const sim_plan *plan = g_ptr_array_index(plans, 1);
     g_mkdir("x.db.shards", 0700);
     /* There is a folder in the place of its shard. */
-    sim_task task = {plan, 1, 1, 0};
+    sim_task task = {plan, 1, 1, 0, NULL};
     sim_run_start start = sim_task_start(&task);
     g_autofree char *identity = sim_run_identity(&start);
     g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, identity, -1);
@@ -519,7 +519,8 @@ Test(runs_batch, run_ids_can_be_given)
 {
     cr_assert_eq(run_batch("shard.db", "2", 1, NULL), 0);
     sim_record *record = sim_record_open("x.db", NULL);
-    sim_merge late[] = {{3, 3}, {4, 4}}, early[] = {{1, 1}, {2, 2}}, taken = {1, 4};
+    sim_merge late[] = {{3, 3, NULL}, {4, 4, NULL}}, early[] = {{1, 1, NULL}, {2, 2, NULL}};
+    sim_merge taken = {1, 4, NULL};
     cr_assert(sim_record_merge(record, "shard.db", late, 2, NULL));
     cr_assert(sim_record_merge(record, "shard.db", early, 2, NULL));
     sim_record_close(record);

@@ -58,7 +58,7 @@ Test(runs_frozen, every_scenario_is_read_back_as_the_same)
         add_plans(plans, g_ptr_array_index(files, i));
     g_autoptr(GArray) tasks = g_array_new(FALSE, FALSE, sizeof(sim_task));
     for (guint i = 0; i < plans->len; i++) {
-        sim_task task = {g_ptr_array_index(plans, i), 1, 1, 0};
+        sim_task task = {g_ptr_array_index(plans, i), 1, 1, 0, NULL};
         g_array_append_val(tasks, task);
     }
     scratch_enter();

@@ -1,0 +1,16 @@
+/* Runs may have read the same trace under several paths. Readers compare settings as texts, so
+ * temporary views of run_param and sweep_point give such a trace one name.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "analysis/results/results.h"
+
+/* Creates these views if they are needed, and always the temporary table input_alias(key, sha256,
+ * path, request_id, name) with each path of each input file. */
+void analysis_name_inputs(analysis_results *results);
+/* Makes sweep_point show only the rows that meet an SQL condition. */
+void analysis_restrict_points(analysis_results *results, const char *condition);
+/* The name of what was last read from the path `value`, or else `value`, which may be NULL.
+ * g_free. */
+char *analysis_input_name(analysis_results *results, const char *key, const char *value);
