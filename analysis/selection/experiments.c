@@ -13,6 +13,7 @@ static void recorded_experiment_free(gpointer p)
     g_ptr_array_unref(e->keys);
     g_ptr_array_unref(e->overridden);
     g_ptr_array_unref(e->runs);
+    g_ptr_array_unref(e->first_runs);
     g_free(e);
 }
 
@@ -98,7 +99,7 @@ static analysis_experiment *experiment_in_row(analysis_results *r, sqlite3_stmt 
         .line = analysis_column(s, OF_LINE), .file = analysis_column(s, OF_FILE),
         .sets = analysis_column(s, OF_SETS), .planned = sqlite3_column_int64(s, OF_PLANNED),
         .swept = analysis_column(s, OF_SWEPT), .keys = g_ptr_array_new(),
-        .runs = g_ptr_array_new_with_free_func(g_free)};
+        .runs = g_ptr_array_new_with_free_func(g_free), .first_runs = g_ptr_array_new()};
     read_experiment_keys(r, e);
     return e;
 }
@@ -142,6 +143,8 @@ GPtrArray *analysis_read_experiments(analysis_results *r, const char *scenario, 
                    [ANALYSIS_AT_SEEDS] = analysis_column(s, OF_SEEDS)},
             .maker = analysis_column(s, OF_MAKER)};
         g_ptr_array_add(e->runs, g_memdup2(&run, sizeof run));
+        if (!analysis_run_of_policy(e->first_runs, run.at[ANALYSIS_AT_POLICY]))
+            g_ptr_array_add(e->first_runs, e->runs->pdata[e->runs->len - 1]);
     }
     mark_superseded(experiments);
     return experiments;
@@ -178,12 +181,43 @@ void analysis_experiment_locate(analysis_results *r, const analysis_experiment *
     }
 }
 
-const analysis_settings *analysis_experiment_settings(analysis_results *r, analysis_experiment *e)
+static int64_t first_run_id(const analysis_experiment *e)
 {
-    if (!e->settings)
-        e->settings = analysis_settings_of(r,
-                                           ((analysis_experiment_run *)e->runs->pdata[0])->run_id);
-    return e->settings;
+    return ((const analysis_experiment_run *)e->runs->pdata[0])->run_id;
+}
+
+const analysis_settings *analysis_experiment_settings(analysis_results *r,
+                                                      const analysis_experiment *e)
+{
+    return analysis_settings_of(r, first_run_id(e));
+}
+
+bool analysis_networks_differ(analysis_results *r, const analysis_experiment *a,
+                              const analysis_experiment *b, const GPtrArray *exempt)
+{
+    const analysis_swept_settings own = {analysis_experiment_settings(r, a), exempt};
+    g_autoptr(GPtrArray) changed = a->inputs == b->inputs ? g_ptr_array_new() : analysis_texts(r,
+        "SELECT key FROM run_input WHERE run_id IN (%" G_GINT64_FORMAT ", %" G_GINT64_FORMAT ")"
+        " AND key NOT GLOB 'policy.*' GROUP BY key HAVING count(DISTINCT sha256) > 1",
+        first_run_id(a), first_run_id(b));
+    ANALYSIS_EACH(const char, key, changed)
+        if (!analysis_sweeps_key(own, g_intern_string(key)))
+            return true;
+    return analysis_settings_differ(own.settings, analysis_experiment_settings(r, b), exempt,
+                                    ANALYSIS_NETWORK_KEYS);
+}
+
+bool analysis_has_several_policies(const analysis_experiment *e)
+{
+    return e->first_runs->len > 1;
+}
+
+const analysis_experiment_run *analysis_run_of_policy(const GPtrArray *runs, const char *policy)
+{
+    ANALYSIS_EACH(const analysis_experiment_run, x, runs)
+        if (x->at[ANALYSIS_AT_POLICY] == policy)
+            return x;
+    return NULL;
 }
 
 GArray *analysis_ids_of_runs(const GPtrArray *runs)

@@ -47,7 +47,7 @@ typedef struct analysis_experiment {
     GPtrArray *overridden;      /* the keys of `sets` and `swept` */
     const struct analysis_experiment *previous;        /* may be NULL */
     GPtrArray *runs;        /* analysis_experiment_run, in the experiment's order; never empty */
-    const analysis_settings *settings;      /* see analysis_experiment_settings */
+    GPtrArray *first_runs;      /* the first of them for each policy */
     bool is_edited;             /* a later experiment read other values from its scenario file */
     bool is_current;            /* not edited, and of the last experiment's code version */
 } analysis_experiment;
@@ -61,9 +61,15 @@ GPtrArray *analysis_read_experiments(analysis_results *results, const char *scen
 /* Fills in the coordinates of the experiment's runs, of which only policy and seeds are known
  * before. */
 void analysis_experiment_locate(analysis_results *results, const analysis_experiment *experiment);
+/* Do the networks or input files of their first runs differ, apart from these interned keys? */
+bool analysis_networks_differ(analysis_results *results, const analysis_experiment *a,
+                              const analysis_experiment *b, const GPtrArray *exempt);
 /* The settings of the experiment's first run. */
 const analysis_settings *analysis_experiment_settings(analysis_results *results,
-                                                      analysis_experiment *experiment);
+                                                      const analysis_experiment *experiment);
+bool analysis_has_several_policies(const analysis_experiment *experiment);
+/* The first run of a policy, or NULL. */
+const analysis_experiment_run *analysis_run_of_policy(const GPtrArray *runs, const char *policy);
 bool analysis_is_command(const analysis_experiment *experiment, const char *name);
 /* An experiment without a recorded file may have read any file of its scenario's name. */
 bool analysis_may_share_file(const analysis_experiment *a, const analysis_experiment *b);

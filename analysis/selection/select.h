@@ -15,3 +15,5 @@ analysis_selected_runs *analysis_select(analysis_results *results,
 /* The runs (int64_t) of results->selection, or else those that analysis_select would choose; or
  * NULL. It selects nothing. */
 GArray *analysis_default_runs(analysis_results *results, const analysis_select_options *options);
+/* The keys of the values of --where, or NULL if `where` is. g_strfreev. */
+char **analysis_where_keys(const char *const *where);

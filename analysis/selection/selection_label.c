@@ -191,8 +191,10 @@ static void put_selection_line(analysis_results *r, const GPtrArray *experiments
     const analysis_experiment *last = shown->pdata[shown->len - 1];
     const analysis_experiment *newest = experiments->pdata[experiments->len - 1];
     g_autoptr(GString) line = g_string_new(out->name);
-    /* Runs that --parameter adds may be newer than the table that they extend. */
-    const analysis_experiment *named = t->last ? t->last : last;
+    /* Runs that --parameter adds may be newer than the table that they extend, and current runs may
+     * have replaced all those of its last experiment. */
+    const bool has_last = t->last && g_ptr_array_find((GPtrArray *)shown, t->last, NULL);
+    const analysis_experiment *named = has_last ? t->last : last;
     if (shown->len > 1)
         g_string_append_printf(line, " together; %" G_GINT64_FORMAT " is", named->number);
     const char *name = named->name ? named->name : "unknown command";
@@ -205,7 +207,7 @@ static void put_selection_line(analysis_results *r, const GPtrArray *experiments
     if (out->has_later_run)
         g_string_append_printf(line, "; --experiment %" G_GINT64_FORMAT " shows the whole "
                                "comparison as it was", t->printed->number);
-    else if (t->printed && shown->len > 1)
+    else if (t->printed && has_last && shown->len > 1)
         g_string_append_printf(line, "; --experiment %" G_GINT64_FORMAT " shows that alone",
                                t->printed->number);
     else if (newest != last && newest->name)

@@ -184,7 +184,12 @@ static bool is_new_policy_name(const char *path, const char *name, GError **erro
     return true;
 }
 
-static bool only_reads;
+static bool only_reads, runs_no_code;
+
+void sim_policy_run_no_code(void)
+{
+    runs_no_code = true;
+}
 
 void sim_policy_only_read(void)
 {
@@ -204,7 +209,7 @@ static const mip6_policy *policy_stand_in(const char *path)
 static const loaded *load_new(const char *path, const char *contents, const char *program,
                               bool unknown, GError **error)
 {
-    bool skipped = !program && unknown && only_reads;
+    bool skipped = !program && (runs_no_code || (unknown && only_reads));
     const mip6_policy *policy = skipped ? policy_stand_in(path)
         : program ? sim_program_load(path, program, error) : open_policy(path, error);
     g_autofree char *problem = policy && !skipped ? sim_policy_problem(policy) : NULL;

@@ -20,6 +20,8 @@ const char *sim_policy_file_load(const char *path, const char *folder, GError **
 /* For commands that run nothing: a shared object that a scenario names is replaced by a policy
  * without keys of its own, unless sim_policy_is_known. */
 void sim_policy_only_read(void);
+/* The same for every shared object that is not loaded yet. */
+void sim_policy_run_no_code(void);
 /* Load and remember the file that the user names, and return the policy's name: "mine:tuned" for
  * "./mine.so:tuned". Other names are returned unchanged. g_free; NULL with *error. */
 char *sim_policy_choice(const char *choice, GError **error);
