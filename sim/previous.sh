@@ -1,33 +1,57 @@
 #!/usr/bin/env bash
-# Builds the program as it was at a git commit, for `mip6sim diff`. `make previous` calls it.
+# Builds the program as it was at a git commit, for `make previous` and `make compare-edit`.
 #
 # Usage: previous.sh REV BUILD TARGET...
 #
 # The commit is built in a temporary tree that starts with a copy of the objects in BUILD, so only what differs from
-# the working tree is compiled. The program is copied to each TARGET. The working tree is not touched.
+# the working tree is compiled. The program is copied to each TARGET, and kept in BUILD/commit until another commit is
+# built. The working tree is not touched.
 set -euo pipefail
 rev=$1 build=$2
 shift 2
-git rev-parse --quiet --verify "$rev^{commit}" >/dev/null 2>&1 || {
+commit=$(git rev-parse --quiet --verify "$rev^{commit}" 2>/dev/null) || {
     echo "previous: git knows no commit \`$rev\` here; give mip6sim diff another build with --with" >&2
     exit 1
 }
-echo "building $rev as the previous build, for mip6sim diff"
-tree=$(mktemp -d)
-trap 'rm -rf "$tree"' EXIT
+kept=$build/commit/$commit tree=$build/commit/tree
 
 # Files that equal those of the working tree get their time; the others are newer than every object.
-git archive "$rev" | tar -x -m -C "$tree"
-git ls-tree -r --name-only "$rev" Makefile proto sim models analysis | while read -r file; do
-    ! cmp -s "$file" "$tree/$file" || touch -r "$file" "$tree/$file"
-done
+extract_commit() {
+    git archive "$commit" | tar -x -m -C "$tree"
+    git ls-tree -r --name-only "$commit" Makefile proto sim models analysis | while read -r file; do
+        ! cmp -s "$file" "$tree/$file" || touch -r "$file" "$tree/$file"
+    done
+}
+
 # Objects name their headers by paths that include the build directory, which must therefore be the default one.
-if [ "$build" = build ] && [ -d build/obj ] && [ -d build/gen ]; then
-    mkdir "$tree/build"
-    cp -a build/obj build/gen "$tree/build"
-    rm -f "$tree/build/gen/version.h"
+copy_objects() {
+    [ "$build" = build ] || return 0
+    for folder in build/{obj,lto,gen}; do
+        [ ! -d "$folder" ] || cp -a "$folder" "$tree/build"
+    done
+    rm -f "$tree"/build/gen/*.h
+}
+
+# Link-time optimisation is slow, unless the optimised packet path of the working tree also fits the commit.
+needs_own_packet_path() {
+    [ -n "${DEV:-}" ] || [ ! -e "$tree/build/lto/path.o" ] ||
+        ! git diff --quiet "$commit" -- Makefile proto models sim/engine ':!proto/policy'
+}
+
+if [ ! -e "$kept" ]; then
+    echo "building $rev"
+    rm -rf "$build/commit"
+    mkdir -p "$tree/build"
+    trap 'rm -rf "$tree"' EXIT
+    extract_commit
+    copy_objects
+    dev=
+    # The first release has no development build.
+    if needs_own_packet_path && grep -q 'dev/' "$tree/Makefile"; then dev=1; fi
+    program=build/${dev:+dev/}mip6sim
+    "${MAKE:-make}" --no-print-directory -C "$tree" DEV=$dev BUILD=build "$program"
+    mv "$tree/$program" "$kept"
 fi
-"${MAKE:-make}" --no-print-directory -C "$tree" DEV=1 BUILD=build build/dev/mip6sim
 for target; do
-    install -D "$tree/build/dev/mip6sim" "$target"
+    install -D "$kept" "$target"
 done
