@@ -9,6 +9,7 @@
 #include "models/measure/metric.h"
 #include "sim/common/say.h"
 #include "sim/hints/command_line.h"
+#include "sim/regress/previous.h"
 
 #define FILE_ENDING "\\.(ini|db|svg|png|pdf|html|csv)$"
 
@@ -195,14 +196,16 @@ static char *refuse_missing_file(const sim_command_line *line, guint first)
 /* As in `mip6sim diff HEAD~1`. */
 static char *refuse_commit(const sim_command_line *line)
 {
+    g_autofree char *make = sim_make_command("previous", NULL);
     for (guint i = 0; i < line->n; i++) {
         const char *word = line->words[i].text;
         if (!line->words[i].is_option && !is_file_word(word) &&
             !g_file_test(word, G_FILE_TEST_EXISTS) &&
             text_matches("^(HEAD([~^].*)?|(origin/)?(main|master)|[0-9a-f]{7,40})$", word))
             return g_strdup_printf("`%s` is not a scenario or a results file. To compare with that "
-                                   "commit, run `make previous REV=%s`, then `mip6sim diff "
-                                   "SCENARIO`", word, word);
+                                   "commit, name its build with --with BINARY%s%s", word,
+                                   make ? ", or first run: make previous REV=" : "",
+                                   make ? word : "");
     }
     return NULL;
 }

@@ -4,9 +4,11 @@
 
 #include <gio/gio.h>
 #include <stdbool.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "analysis/base/nohup.h"
+#include "sim/common/say.h"
 #include "sim/scenario/shipped.h"
 
 /* Where the previous build belongs, whether or not it exists; may be NULL. g_free. */
@@ -33,6 +35,27 @@ static char *checkout_around(const char *path)
     g_autofree char *script = g_build_filename(top, "sim/previous.sh", NULL);
     bool found = g_str_has_prefix(path, inside) && g_file_test(script, G_FILE_TEST_EXISTS);
     return found ? g_steal_pointer(&top) : NULL;
+}
+
+char *sim_make_command(const char *target, bool *is_here)
+{
+    g_autofree char *path = previous_path(), *top = checkout_around(path);
+    g_autofree char *git = top ? g_build_filename(top, ".git", NULL) : NULL;
+    if (!git || !g_file_test(git, G_FILE_TEST_EXISTS))
+        return NULL;
+    g_autofree char *here = g_file_read_link("/proc/self/cwd", NULL);
+    g_autofree char *build = g_path_get_dirname(path + strlen(top) + 1);
+    GString *s = g_string_new("make");
+    if (is_here)
+        *is_here = g_strcmp0(here, top) == 0;
+    if (g_strcmp0(here, top) != 0)
+        g_string_append_printf(s, " -C %s", sim_cli_quote(top));
+    g_string_append_printf(s, " %s REV=HEAD", target);
+    if (strcmp(build, "build/dev") == 0)
+        g_string_append(s, " DEV=1");
+    else if (strcmp(build, "build") != 0)
+        g_string_append_printf(s, " BUILD=%s", sim_cli_quote(build));
+    return g_string_free(s, FALSE);
 }
 
 char *sim_previous_build_or_make(void)

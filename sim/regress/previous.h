@@ -3,9 +3,14 @@
 
 #pragma once
 
+#include <stdbool.h>
+
 /* Its path (g_free), or NULL if there is none. */
 char *sim_previous_build(void);
 /* Like sim_previous_build. But if there is none, and this program lies in a checkout whose
  * simulation code has uncommitted changes, the last commit is built first. What the build prints
  * goes to standard error. */
 char *sim_previous_build_or_make(void);
+/* The command that makes `target` for the last commit (g_free), or NULL unless this program lies in
+ * a git checkout. *is_here, if given, says whether that checkout is the working directory. */
+char *sim_make_command(const char *target, bool *is_here);

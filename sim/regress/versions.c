@@ -41,21 +41,26 @@ static char *put_copy_of_old_file(const char *policy, GString *out)
     return g_strconcat(copy, policy + strlen(file), NULL);
 }
 
-/* Append the step that makes the previous build, if there is none. Returns its path; g_free. */
-static char *put_previous_build(GString *out)
+char *sim_compare_edit_command(const char *scenario, const char *policy)
 {
-    g_autofree char *kept = sim_previous_build();
-    if (kept)
-        return executable_from_here(kept);
-    g_string_append(out, "    make previous\n");
-    return g_strdup("build/mip6sim.previous");
+    bool is_here = false;
+    g_autofree char *make = sim_make_command("compare-edit", &is_here);
+    g_autofree char *file = g_strndup(policy, sim_scenario_is_file(policy));
+    if (!make || g_str_has_suffix(file, ".so"))
+        return NULL;
+    g_autofree char *path = g_canonicalize_filename(scenario, NULL);
+    g_autofree char *name = *file && !is_here ? g_canonicalize_filename(policy, NULL)
+                                              : executable_from_here(policy);
+    return g_strdup_printf("%s SCENARIO=%s POLICY=%s", make,
+                           sim_cli_quote(is_here ? sim_path_from_here(path) : path),
+                           sim_cli_quote(name));
 }
 
 void sim_versions_commands(const sim_versions *v, GString *out)
 {
     const bool is_file = sim_scenario_is_file(v->policy) > 0;
     g_autofree char *now = executable_from_here(v->policy);
-    g_autofree char *old = is_file ? put_copy_of_old_file(now, out) : put_previous_build(out);
+    g_autofree char *old = is_file ? put_copy_of_old_file(now, out) : g_strdup(SIM_OLD_BUILD);
     const char *const programs[] = {is_file ? program_invocation_name : old,
                                     program_invocation_name};
     const char *const policies[] = {is_file ? old : now, now};

@@ -7,6 +7,7 @@
 #include "sim/cli/diff/diff_private.h"
 #include "sim/common/say.h"
 #include "sim/regress/calls.h"
+#include "sim/regress/previous.h"
 #include "sim/regress/suite.h"
 #include "sim/regress/versions.h"
 #include "sim/scenario/shipped.h"
@@ -22,21 +23,34 @@ void sim_diff_put_versions(const sim_inputs *in, const char *policy, GString *ou
                            sim_cli_quote(program_invocation_name));
 }
 
+/* The first policy from a file that --policy or else the scenario names; or NULL. g_free. */
+static char *policy_file_of_inputs(const sim_inputs *in)
+{
+    for (char **policy = in->policies; policy && *policy; policy++)
+        if (sim_scenario_is_file(*policy))
+            return g_strdup(*policy);
+    g_autoptr(GPtrArray) ignored = sim_errors_new();
+    const char *file = in->policies ? NULL : sim_inputs_file(in, "diff");
+    g_autoptr(sim_config) config = file ? sim_inputs_parse(in, file, NULL, NULL, 0, ignored) : NULL;
+    const char *own = config ? sim_config_text(config, "policy", "name") : "";
+    return sim_scenario_is_file(own) ? g_strdup(own) : NULL;
+}
+
 int sim_diff_fail_without_build(const sim_inputs *in)
 {
-    for (char **policy = in->policies; policy && *policy; policy++) {
-        if (!sim_scenario_is_file(*policy))
-            continue;
+    g_autofree char *policy = policy_file_of_inputs(in);
+    if (policy) {
         g_autoptr(GString) commands = g_string_new(NULL);
-        sim_diff_put_versions(in, *policy, commands);
+        sim_diff_put_versions(in, policy, commands);
         sim_cli_fail(SIM_EXIT_BAD, "diff: a scenario is run by two builds, and both would run the "
-                     "same policy file, %s", *policy);
+                     "same policy file, %s", sim_path_from_here(policy));
         fputs(commands->str, stderr);
         return SIM_EXIT_BAD;
     }
+    g_autofree char *make = sim_make_command("previous", NULL);
     return sim_cli_fail(SIM_EXIT_BAD, "diff: %s is a scenario, and there is no previous build to "
-                        "compare with: build the last commit with `make previous` (another with "
-                        "REV=HEAD~1), or name a build with --with BINARY", in->rest[0]);
+                        "compare with: name one with --with BINARY%s%s", in->rest[0],
+                        make ? ", or build the commit before the change: " : "", make ? make : "");
 }
 
 int sim_diff_find_in_quick_suite(char **name)
