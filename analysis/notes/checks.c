@@ -4,8 +4,10 @@
 
 #include "analysis/accuracy/idle_failure.h"
 #include "analysis/accuracy/transient.h"
+#include "analysis/base/format.h"
 #include "analysis/load/bottlenecks.h"
 #include "analysis/load/samples.h"
+#include "analysis/load/section_rate.h"
 
 /* SQL: a setting and a metric of the row `run`. */
 #define SETTING(KEY) "(SELECT value FROM run_param WHERE run_id = run.run_id AND key = " KEY ")"
@@ -64,6 +66,28 @@ static char *check_start_times(analysis_results *results, const char *ids)
         "  GROUP BY p.key HAVING count(DISTINCT p.value) > 1) WHERE run_id IN (%s)", ids, ids);
 }
 
+/* SQL: the settings that keep the traffic of the sweep's first point; NULL if they are unknown. */
+static const char *rates_at_first_point(analysis_results *results, const char *ids)
+{
+    g_autoptr(GString) rates = g_string_new(NULL);
+    const char *point = NULL;
+    g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
+        "SELECT run_id, substr(key, 1, length(key) - 5), substr(" ANALYSIS_POINT ", 3)"
+        " FROM run JOIN run_param USING (run_id) WHERE key GLOB 'traffic*.load'"
+        " AND quantity(value) > 0"
+        " AND run_id = (SELECT min(run_id) FROM sweep_point WHERE run_id IN (%s))", ids);
+    while (analysis_row(results, s)) {
+        const char *section = analysis_column(s, 1);
+        const double bps = analysis_section_rate_bps(results, sqlite3_column_int64(s, 0), section);
+        if (!(bps > 0))
+            return "NULL";
+        g_string_append_printf(rates, "`%s.rate=%s`, ", section,
+                               analysis_value_text(ANALYSIS_RATE, bps));
+        point = analysis_column(s, 2);
+    }
+    return point ? analysis_sql_text(analysis_print("%sas at %s", rates->str, point)) : "NULL";
+}
+
 /* A plan lowers `load` as it adds capacity, so that its traffic stays constant. */
 static char *check_swept_capacity(analysis_results *results, const char *ids)
 {
@@ -72,7 +96,8 @@ static char *check_swept_capacity(analysis_results *results, const char *ids)
         " AND (s.key GLOB 'home-agent*.capacity' OR s.key = 'home-agents.count')"
         " AND p.key GLOB 'traffic*.load' AND p.value <> 'default'"
         " GROUP BY s.key, p.key, p.value HAVING min(s.value) <> max(s.value)", ids);
-    return scales ? g_strdup_printf("SELECT run_id, NULL, NULL FROM run WHERE run_id IN (%s)", ids)
+    return scales ? g_strdup_printf("SELECT run_id, NULL, NULL, %s FROM run WHERE run_id IN (%s)",
+                                    rates_at_first_point(results, ids), ids)
                   : NULL;
 }
 

@@ -7,8 +7,8 @@
 
 typedef struct analysis_check {
     const char *id;
-    /* Returns a query with a row of run_id, subject and value for each of these runs that has the
-     * note, or NULL if none has. Free it with g_free. */
+    /* Returns a query with a row of run_id, subject, value and optionally detail for each of these
+     * runs that has the note, or NULL if none has. Free it with g_free. */
     char *(*query)(analysis_results *results, const char *ids);
 } analysis_check;
 

@@ -51,24 +51,23 @@ static analysis_note *collect_note(note_collector *c, sqlite3_stmt *row, const c
     return note;
 }
 
-/* The first columns of `row` are the run, the subject and the value. */
-static analysis_note *collect_row(note_collector *c, sqlite3_stmt *row, const char *id)
+/* The first columns of `row` are the run, the subject, the value and optionally the detail. */
+static void collect_row(note_collector *c, sqlite3_stmt *row, const char *id)
 {
     const bool has_value = sqlite3_column_type(row, 2) != SQLITE_NULL;
-    return collect_note(c, row, id, analysis_column(row, 1),
-                        has_value ? sqlite3_column_double(row, 2) : (double)NAN);
+    analysis_note *note = collect_note(c, row, id, analysis_column(row, 1),
+                                       has_value ? sqlite3_column_double(row, 2) : (double)NAN);
+    if (note && !note->detail && sqlite3_column_count(row) > 3)
+        note->detail = analysis_column(row, 3);
 }
 
 static void collect_recorded(note_collector *c, const char *ids)
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(c->results, 0,
-        "SELECT run_id, subject, value, id, detail FROM run_note WHERE run_id IN (%s)"
+        "SELECT run_id, subject, value, detail, id FROM run_note WHERE run_id IN (%s)"
         " ORDER BY run_id, rowid", ids);
-    while (analysis_row(c->results, s)) {
-        analysis_note *note = collect_row(c, s, analysis_column(s, 3));
-        if (note && !note->detail)
-            note->detail = analysis_column(s, 4);
-    }
+    while (analysis_row(c->results, s))
+        collect_row(c, s, analysis_column(s, 4));
 }
 
 /* Returns run_id and text of the notes that earlier releases stored without an identifier. */

@@ -143,6 +143,14 @@ bool analysis_is_downtime(const analysis_metric_row *row)
     return (row->omits & ANALYSIS_OMITS_DOWNTIME) && !analysis_is_outage_duration(row);
 }
 
+const char *analysis_why_no_value(const char *name, bool has_failures)
+{
+    const analysis_metric_row *row = analysis_metric_row_find(name);
+    if (row->of_failure && !has_failures)
+        return ": it needs a scenario in which an agent fails (see `mip6sim list keys failure`)";
+    return row->undefined && !row->of_class ? analysis_print(": %s", row->undefined) : "";
+}
+
 bool analysis_is_run_maximum(const analysis_metric_row *row)
 {
     /* A run has so few outages that their 99th percentile is the longest one, or nearly so. */

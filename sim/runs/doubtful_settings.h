@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "sim/scenario/scenario.h"
+#include "sim/runs/inputs.h"
 
 /* Adds the notes and warnings to the configuration. Does nothing if that is invalid. */
-void sim_doubtful_settings_note(sim_config *config);
+void sim_doubtful_settings_note(const sim_inputs *inputs, sim_config *config);
