@@ -89,6 +89,26 @@ Test(fit_doubts, a_machine_is_not_added_to_its_adapters)
     gives(remainder, names, 16 + 4 + 3, NULL);
 }
 
+Test(fit_doubts, the_adapter_of_a_total_may_be_a_dash_or_the_machine)
+{
+    const sim_fit_request names = {COLUMNS(ROLE(NAME, "machine"), ROLE(NAME, "adapter"))};
+    g_autoptr(GRegex) part = g_regex_new(",(\\d),(\\d),", 0, 0, NULL);
+    g_autoptr(GRegex) total = g_regex_new(",(\\d),,", 0, 0, NULL);
+    static const char *const labels[][2] = {
+        {",gw\\1,eth\\2,", ",gw\\1,-,"}, {",gw\\1,eth\\2,", ",gw\\1,N/A,"},
+        {",gw\\1,eth\\2,", ",gw\\1,gw\\1,"}, {",eth\\2,gw\\1,", ",gw\\1,gw\\1,"}};
+    static const struct { int n; double factor, mbps; const char *warning; } cases[] = {
+        {1, 1, 4 + 3, NULL}, {3, 1, 36 + 3, NULL}, {2, 0.25, 16 + 4 + 3, NULL},
+        {2, 1.25, 16 + 20 + 3, "may mark a total"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(labels); i++)
+        for (size_t k = 0; k < G_N_ELEMENTS(cases); k++) {
+            g_autofree char *rows = machines_and_adapters(cases[k].n, cases[k].n, cases[k].factor);
+            g_autofree char *named = g_regex_replace(part, rows, -1, 0, labels[i][0], 0, NULL);
+            g_autofree char *text = g_regex_replace(total, named, -1, 0, labels[i][1], 0, NULL);
+            gives(text, names, cases[k].mbps, cases[k].warning);
+        }
+}
+
 /* Columns 0 and 1 are an interface with 300 and 100, and columns 2 and 3 a second one. */
 static double first_interface(int column, int seconds)
 {

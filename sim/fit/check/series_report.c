@@ -78,7 +78,7 @@ static const struct {
         "counted, since no parts of this total were found",
         "If it includes other series, add", "total"},
     [SIM_DOUBT_EMPTY_LABEL] = {
-        "counted, although an empty label may mark the total of the rows that have this label",
+        "counted, although an empty label, a dash or a repeated name may mark a total",
         "If it does, add", "total"},
     [SIM_DOUBT_SUM] = {
         "counted, although it equals the sum of other series",

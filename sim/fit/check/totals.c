@@ -145,54 +145,91 @@ static void leave_out_titled_totals(const GArray *all, const sim_probes *probes)
     }
 }
 
-/* ---- by empty labels ------------------------------------------------------------------------ */
+/* ---- by placeholder labels ------------------------------------------------------------------- */
 
-static const char empty_label[] = "=\"\" ";
+typedef struct labelled_series {
+    sim_throughput *series;
+    GStrv pieces;               /* its title, split at quotes: the odd pieces are label values */
+    int breadth;                /* 0 without placeholders; higher for a total than for its parts */
+} labelled_series;
 
-/* Does the title `part` differ from `whole` only in labels that are empty there? For example,
- * machine="gw1" adapter="eth0" falls under machine="gw1" adapter="". */
-static bool falls_under_labels(const char *part, const char *whole)
+static bool is_blank_label(const char *value)
 {
-    for (const char *empty; (empty = strstr(whole, empty_label));) {
-        const size_t common = (size_t)(empty - whole) + strlen("=\"");
-        if (strncmp(part, whole, common) != 0 || !(part = strstr(part + common, "\" ")))
-            return false;
-        part += strlen("\" ");
-        whole = empty + strlen(empty_label);
-    }
-    return strcmp(part, whole) == 0;
+    static const char *const blanks[] = {"", "-", "--", "*", "n/a", "N/A", "null", "NULL", NULL};
+    return g_strv_contains(blanks, value);
 }
 
-static int by_falling_title_length(const void *a, const void *b)
+/* Does a label other than the one at `at` have this name? Numbers coincide by chance. */
+static bool has_name_elsewhere(GStrv pieces, guint at, const char *name)
 {
-    const sim_throughput *x = *(sim_throughput *const *)a, *y = *(sim_throughput *const *)b;
-    return (int)strlen(y->title) - (int)strlen(x->title);
+    for (guint i = 0; pieces[i]; i++)
+        if (i % 2 == 1 && i != at && strcmp(pieces[i], name) == 0)
+            return name[strspn(name, "0123456789")] != '\0';
+    return false;
 }
 
-/* A row with an empty label may be the total of the rows that have that label, or the remaining
- * traffic. Its values decide. A part has a longer title than its total, and is settled first. */
-static void leave_out_unlabelled_totals(const GPtrArray *all, const sim_probes *probes)
+static labelled_series labels_of_series(sim_throughput *series)
 {
-    g_autoptr(GPtrArray) totals = g_ptr_array_new();
-    ANALYSIS_EACH(sim_throughput, series, all)
-        if (!series->left_out && strstr(series->title, empty_label) &&
-            !sim_series_is_chosen(series) && totals->len < MOST_TITLED_TOTALS)
-            g_ptr_array_add(totals, series);
-    g_ptr_array_sort(totals, by_falling_title_length);
-    ANALYSIS_EACH(sim_throughput, total, totals) {
-        g_autoptr(GPtrArray) parts = g_ptr_array_new();
-        ANALYSIS_EACH(sim_throughput, other, all)
-            if (other != total && !other->left_out &&
-                falls_under_labels(other->title, total->title))
-                g_ptr_array_add(parts, other);
-        if (parts->len == 0)
+    GStrv pieces = g_strsplit(series->title, "\"", -1);
+    int breadth = 0;
+    for (guint i = 1; pieces[i - 1] && pieces[i]; i += 2)
+        breadth += is_blank_label(pieces[i]) ? 2 : has_name_elsewhere(pieces, i, pieces[i]);
+    return (labelled_series){series, pieces, breadth};
+}
+
+/* Does `part` differ from `whole` only in labels that are placeholders there? For example,
+ * machine="gw1" adapter="eth0" falls under machine="gw1" with the adapter "", "-" or "gw1". */
+static bool falls_under_labels(GStrv part, GStrv whole)
+{
+    guint i = 0;
+    for (; part[i] && whole[i]; i++) {
+        if (strcmp(part[i], whole[i]) == 0 || (i % 2 == 1 && is_blank_label(whole[i])))
             continue;
-        /* Two balanced links also have nearly equal values, so a single part must be a copy. */
-        if (sim_probes_mismatch(probes, total, parts, 1) < (parts->len > 1 ? 0.015 : 0.002))
-            sim_series_leave_out(total, "total, not added");
-        else if (sim_probes_ratio(probes, total, parts) < 2)
-            sim_series_doubt(total, SIM_DOUBT_EMPTY_LABEL);
+        if (!has_name_elsewhere(whole, i, whole[i]) || !has_name_elsewhere(part, i, whole[i]))
+            return false;
     }
+    return !part[i] && !whole[i];
+}
+
+static int by_label_breadth(const void *a, const void *b)
+{
+    return ((const labelled_series *)a)->breadth - ((const labelled_series *)b)->breadth;
+}
+
+/* A row with a placeholder may be the total of the rows that have a real label there, or the
+ * remaining traffic. Its values decide. */
+static void settle_unlabelled_total(const GArray *all, const labelled_series *total,
+                                    const sim_probes *probes)
+{
+    g_autoptr(GPtrArray) parts = g_ptr_array_new();
+    ANALYSIS_EACH_IN(const labelled_series, other, all)
+        if (other->breadth < total->breadth && !other->series->left_out &&
+            falls_under_labels(other->pieces, total->pieces))
+            g_ptr_array_add(parts, other->series);
+    if (parts->len == 0)
+        return;
+    /* Two balanced links also have nearly equal values, so a single part must be a copy. */
+    if (sim_probes_mismatch(probes, total->series, parts, 1) < (parts->len > 1 ? 0.015 : 0.002))
+        sim_series_leave_out(total->series, "total, not added");
+    else if (sim_probes_ratio(probes, total->series, parts) < 2)
+        sim_series_doubt(total->series, SIM_DOUBT_EMPTY_LABEL);
+}
+
+static void leave_out_unlabelled_totals(const GPtrArray *series, const sim_probes *probes)
+{
+    g_autoptr(GArray) all = g_array_new(FALSE, FALSE, sizeof(labelled_series));
+    ANALYSIS_EACH(sim_throughput, one, series) {
+        const labelled_series entry = labels_of_series(one);
+        g_array_append_val(all, entry);
+    }
+    g_array_sort(all, by_label_breadth);
+    guint tested = 0;
+    ANALYSIS_EACH_IN(const labelled_series, total, all)
+        if (total->breadth > 0 && !total->series->left_out &&
+            !sim_series_is_chosen(total->series) && tested++ < MOST_TITLED_TOTALS)
+            settle_unlabelled_total(all, total, probes);
+    ANALYSIS_EACH_IN(labelled_series, entry, all)
+        g_strfreev(entry->pieces);
 }
 
 /* ---- by value ------------------------------------------------------------------------------- */

@@ -114,7 +114,7 @@ typedef struct sim_throughput {
     double conflict_bps;        /* the highest sum of different values for one time */
     uint32_t conflict_line;
 
-    /* What is made of it (series_titles.c, series_check.c, sites.c). */
+    /* What is made of it (series_check.c, totals.c, sites.c). */
     const char *left_out;       /* the reason, as the table shows it; NULL if the series counts */
     char *gateway;              /* its title without unit and direction */
     char *words;                /* those of `gateway`, as sim_title_key gives them */
