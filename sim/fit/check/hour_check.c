@@ -191,7 +191,7 @@ static const sim_throughput *most_missed_series(const sim_throughputs *all, sim_
 
 /* If some series have a gap, the others show whether the busy hour lies in it. If all have it, the
  * only sign is that the traffic is highest at the edge of the gap. */
-static void check_gaps_near_hour(const checked_hour *c, bool is_covered)
+static void check_gaps_near_hour(const checked_hour *c, bool is_covered, double step_s)
 {
     enum { MOST_SERIES = 1000 };
     const sim_throughputs *all = c->all;
@@ -215,10 +215,13 @@ static void check_gaps_near_hour(const checked_hour *c, bool is_covered)
         const sim_throughput *series = most_missed_series(all, near, &share);
         if (share < 0.6 || quarter == 0)
             continue;
+        /* An hourly poll that is a little late leaves an hour without a sample, but no gap. */
+        const sim_period gap = gap_around(all, series, near);
+        if (step_s > SIM_QUARTER_S && gap.length_s < 1.3 * step_s)
+            continue;
         sim_fit_warn(c->texts, "the busy hour borders on a gap of %s, %s, which may hide a busier "
                      "one. Fill the gap, or confirm the busy hour with --hour",
-                     sim_series_name(all, series),
-                     checked_period_text(c, gap_around(all, series, near)));
+                     sim_series_name(all, series), checked_period_text(c, gap));
         return;
     }
 }
@@ -259,18 +262,17 @@ static void check_repeated_times(const checked_hour *c)
         }
 }
 
-/* An archive keeps recent samples at shorter steps than its usual one, so the quarters that have
- * samples in the period limit the step there. */
+/* The step may change within a file, so it is taken from the samples of the period. Steps below a
+ * quarter of an hour are not told apart. */
 static double longest_series_step(const sim_throughputs *all, sim_period period)
 {
     double step_s = 0;
     ANALYSIS_EACH(const sim_throughput, series, all->counted) {
-        const int quarters = sim_series_rate(series, (int64_t)(period.start_s / SIM_QUARTER_S), 4,
-                                             SIM_SPIKES_ALL).quarters;
-        const bool is_finer = quarters > 1 && !series->is_irregular;
+        const sim_period_rate rate = sim_series_in_period(all, series, period, SIM_SPIKES_ALL);
+        const double own_s = rate.quarters > 1 ? fmin(rate.covered_s, SIM_HOUR_S) / rate.quarters
+                                               : rate.covered_s;
         if (series->mean_bps > 0)
-            step_s = fmax(step_s, is_finer ? fmin(series->step_s, (double)SIM_HOUR_S / quarters)
-                                           : series->step_s);
+            step_s = fmax(step_s, series->is_irregular ? series->step_s : own_s);
     }
     return step_s;
 }
@@ -305,10 +307,10 @@ void sim_hour_check(const sim_throughputs *all, sim_series_hour hour, const sim_
     bool are_events = true;
     ANALYSIS_EACH(const sim_throughput, series, all->counted)
         are_events &= series->is_irregular;
+    const double step_s = longest_series_step(all, hour.period);
     if (choice->kind != SIM_HOUR_ONE && hour.period.length_s == SIM_HOUR_S && !are_events &&
-        all->kind != SIM_SERIES_SESSIONS &&
-        longest_series_step(all, hour.period) <= 1.1 * SIM_HOUR_S)
-        check_gaps_near_hour(&c, is_covered);
+        all->kind != SIM_SERIES_SESSIONS && step_s <= 1.1 * SIM_HOUR_S)
+        check_gaps_near_hour(&c, is_covered, step_s);
     check_ends_of_file(&c);
     check_repeated_times(&c);
     check_resolution(&c);

@@ -164,7 +164,7 @@ static void differentiate_counter(sim_throughput *series)
         const sim_sample rate = {s[i].time_s, 8 * bytes / seconds, s[i + 1].line, 0};
         /* Over missed polls, a counter of 32 bits may have wrapped several times. */
         if (bytes >= 0 && (!wraps || seconds <= 1.5 * series->step_s + 1))
-            add_counter_interval(rates, rate, seconds, series->step_s);
+            add_counter_interval(rates, rate, seconds, sim_samples_step_near(series, i));
     }
     g_array_unref(series->pending);
     series->pending = rates;

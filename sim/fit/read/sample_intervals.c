@@ -11,18 +11,22 @@ static int by_gap_length(const void *a, const void *b)
     return (*(const float *)a > *(const float *)b) - (*(const float *)a < *(const float *)b);
 }
 
-double sim_samples_median_gap(const sim_throughput *series)
+static double median_gap_between(const sim_sample *s, guint n_samples)
 {
     enum { MOST = 1001 };
-    const sim_sample *s = sim_series_pending(series);
-    if (series->pending->len < 2)
+    if (n_samples < 2)
         return 0;
     float gaps[MOST];
-    const size_t all = series->pending->len - 1, n = MIN(all, MOST);
+    const size_t all = n_samples - 1, n = MIN(all, MOST);
     for (size_t i = 0; i < n; i++)
         gaps[i] = (float)(s[i * all / n + 1].time_s - s[i * all / n].time_s);
     qsort(gaps, n, sizeof *gaps, by_gap_length);
     return gaps[(n - 1) / 2];
+}
+
+double sim_samples_median_gap(const sim_throughput *series)
+{
+    return median_gap_between(sim_series_pending(series), series->pending->len);
 }
 
 /* Timers are late, and times are often rounded to whole seconds. */
@@ -46,37 +50,61 @@ static bool is_run_of_gaps(const sim_sample *s, guint n, guint at)
     return to - from == RUN;
 }
 
-/* Returns the interval of a volume, which is the usual step if a row is missing beside it. */
+double sim_samples_step_near(const sim_throughput *series, guint at)
+{
+    enum { REACH = 3 };
+    const sim_sample *s = sim_series_pending(series);
+    const guint n = series->pending->len;
+    const double gap_s = s[at + 1].time_s - s[at].time_s;
+    if (gap_s < series->step_s || is_about_step(gap_s, series->step_s))
+        return series->step_s;
+    if (is_run_of_gaps(s, n, at))
+        return gap_s;
+    const guint from = at > REACH ? at - REACH : 0, to = MIN(at + REACH + 2, n);
+    const double near_s = median_gap_between(&s[from], to - from);
+    /* A few gaps of two steps are more likely missed polls than a new step. */
+    return near_s > 2.5 * series->step_s && !series->is_irregular ? near_s : series->step_s;
+}
+
+/* Returns the time since the previous poll, which is one step if rows are missing. The ends of the
+ * series take the interval of their neighbour. */
+static double time_since_poll(const sim_throughput *series, guint i)
+{
+    const sim_sample *s = sim_series_pending(series);
+    if (series->pending->len < 2)
+        return series->step_s;
+    const guint at = CLAMP(i, 1, series->pending->len - 1) - 1;
+    const double gap_s = s[at + 1].time_s - s[at].time_s;
+    const double step_s = sim_samples_step_near(series, at);
+    const bool is_extra_poll = gap_s < step_s && !series->is_irregular;
+    return is_extra_poll || is_about_step(gap_s, step_s) ? gap_s : step_s;
+}
+
+static bool differ_only_by_jitter(double a_s, double b_s)
+{
+    return fabs(a_s - b_s) <= 0.1 * b_s + fmin(b_s, 1);
+}
+
+/* A volume may bear the time of the end of its interval, or that of the start. Where this matters,
+ * the interval is the one that better continues the previous sample, which is already a rate. */
 static double interval_of_volume(const sim_throughput *series, guint i)
 {
     const sim_sample *s = sim_series_pending(series);
-    const guint n = series->pending->len;
-    const double before_s = i > 0 ? s[i].time_s - s[i - 1].time_s : 0;
-    const double after_s = i + 1 < n ? s[i + 1].time_s - s[i].time_s : 0;
-    if (after_s > 0 && fabs(after_s - before_s) > 0.05 * after_s && is_run_of_gaps(s, n, i))
-        return after_s;
-    return before_s > 0 && (is_about_step(before_s, series->step_s) || is_run_of_gaps(s, n, i - 1))
-        ? before_s : series->step_s;
+    const double before_s = time_since_poll(series, i), after_s = time_since_poll(series, i + 1);
+    if (i == 0)     /* The first gap alone may have been shortened by an extra poll. */
+        return series->pending->len > 1 && is_run_of_gaps(s, series->pending->len, 0)
+            ? after_s : fmax(after_s, series->step_s);
+    if (series->is_irregular || differ_only_by_jitter(after_s, before_s))
+        return before_s;
+    const bool fits_longer = 8 * s[i].value > s[i - 1].value * sqrt(before_s * after_s);
+    return fits_longer ? fmax(before_s, after_s) : fmin(before_s, after_s);
 }
 
-/* Is this an archive with long steps, whose recent part has regular steps that are much shorter? */
-static bool has_finer_part(const sim_throughput *series)
+/* Regular rates all stand for the usual step, so that their weighted mean is the arithmetic one. */
+static double interval_of_rate(const sim_throughput *series, guint i)
 {
-    const sim_sample *s = sim_series_pending(series);
-    const guint n = series->pending->len;
-    for (guint i = 0; i + 1 < n && series->step_s > SIM_QUARTER_S; i++)
-        if (s[i + 1].time_s - s[i].time_s < series->step_s / 2 && is_run_of_gaps(s, n, i))
-            return true;
-    return false;
-}
-
-/* Rates all stand for the usual step, so that their weighted mean is the arithmetic mean. Only in
- * an archive does each stand for the time since the sample before it. */
-static double interval_of_rate(const sim_throughput *series, guint i, bool is_archive)
-{
-    const sim_sample *s = sim_series_pending(series);
-    return is_archive && i > 0 ? fmin(s[i].time_s - s[i - 1].time_s, series->step_s)
-                               : series->step_s;
+    const double interval_s = time_since_poll(series, i);
+    return differ_only_by_jitter(interval_s, series->step_s) ? series->step_s : interval_s;
 }
 
 /* Missing rows leave gaps that are multiples of the step. Other gaps show that the rows are events,
@@ -102,7 +130,8 @@ static bool has_many_gaps(const sim_throughput *series)
     const guint n = series->pending->len;
     guint gaps = 0;
     for (guint i = 0; i + 1 < n; i++)
-        gaps += fabs(s[i + 1].time_s - s[i].time_s - series->step_s) > 0.3 * series->step_s + 1;
+        gaps += fabs(s[i + 1].time_s - s[i].time_s - series->step_s) > 0.3 * series->step_s + 1 &&
+                !is_run_of_gaps(s, n, i);
     return n >= SIM_ENOUGH_SAMPLES && 6 * gaps > n;
 }
 
@@ -154,12 +183,11 @@ void sim_samples_to_rates(sim_throughput *series, double event_s, sim_repeats re
         sum_events_in_bins(series);
         return;
     }
-    const bool is_archive = has_finer_part(series);
     for (guint i = 0; i < series->pending->len; i++) {
         sim_sample *s = &sim_series_pending(series)[i];
         const double averaged = s->interval_s;
         const double interval_s = is_volume ? interval_of_volume(series, i)
-                                            : interval_of_rate(series, i, is_archive);
+                                            : interval_of_rate(series, i);
         s->value *= is_volume ? 8 / interval_s : 1;
         s->interval_s = (float)interval_s;
         series->intervals_s += interval_s;

@@ -7,6 +7,9 @@
 
 /* Returns the median time between samples, or 0. */
 double sim_samples_median_gap(const sim_throughput *series);
+/* Returns the polling interval between the sample `at` and the next one. This is the usual step of
+ * the series, unless this part of it was polled more slowly. */
+double sim_samples_step_near(const sim_throughput *series, guint at);
 /* A file is a log of events if its rows name their series, and the longest series has irregular
  * times or numbers of rows. Returns 0 if it is not. If the times are regular, such as whole days,
  * each row may stand for a whole step; otherwise it stands for an hour at most. */
