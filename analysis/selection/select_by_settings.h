@@ -11,6 +11,9 @@
 
 #include "analysis/results/results.h"
 
+struct analysis_edits;
+struct analysis_experiment_run;
+
 typedef struct analysis_select_options {
     const GArray *among;                /* ids (int64_t) to choose from; NULL: all runs */
     /* Policies, by label or name. Runs that have all of them are preferred. May be NULL. */
@@ -26,6 +29,9 @@ typedef struct analysis_select_options {
     bool compares;                      /* only an experiment with several policies fits */
     /* Returns "; did you mean `x`?" for a policy that no run has, or "". `hint` may be NULL. */
     const char *(*hint)(const char *word, const GPtrArray *names);
+    /* Corrects the recorded edit of a run (outdated.h) by `file` as it is now. May be NULL. */
+    const char *(*edit_now)(const struct analysis_edits *edits,
+                            const struct analysis_experiment_run *run, const char *recorded);
 } analysis_select_options;
 
 typedef struct analysis_selected_runs {
