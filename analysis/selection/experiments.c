@@ -46,9 +46,9 @@ static const char *keys_of_earlier_sweep(analysis_results *r, const analysis_exp
 {
     g_autofree char *keys = analysis_text(r,
         "WITH own AS (SELECT run_id FROM request JOIN run USING (run_id) WHERE request_id = %"
-        G_GINT64_FORMAT ") SELECT group_concat(key || char(10), '') FROM (SELECT key FROM"
-        " sweep_point WHERE run_id IN own GROUP BY key HAVING count(DISTINCT value) > 1"
-        " OR count(*) = (SELECT count(*) FROM own) ORDER BY key)", e->number);
+        G_GINT64_FORMAT ") SELECT group_concat(key || char(10), '')" ANALYSIS_BY_KEY
+        " FROM sweep_point WHERE run_id IN own GROUP BY key HAVING count(DISTINCT value) > 1"
+        " OR count(*) = (SELECT count(*) FROM own)", e->number);
     return g_intern_string(keys ? keys : "");
 }
 
@@ -71,8 +71,9 @@ static void read_experiment_keys(analysis_results *r, analysis_experiment *e)
 
 /* SQL: the hashes of a run's input files, except those that its experiment sweeps. */
 #define INPUTS(condition) \
-    "ifnull((SELECT group_concat(key || sha256) FROM run_input i WHERE i.run_id = run.run_id" \
-    " AND key " condition " 'policy.*' AND NOT instr(ifnull(swept, ''), key || char(10))), '')"
+    "ifnull((SELECT group_concat(key || sha256)" ANALYSIS_BY_KEY " FROM run_input i" \
+    " WHERE i.run_id = run.run_id AND key " condition " 'policy.*'" \
+    " AND NOT instr(ifnull(swept, ''), key || char(10))), '')"
 
 enum {
     OF_NUMBER, OF_RUN_ID, OF_POLICY, OF_SEEDS, OF_MAKER, OF_NAME, OF_SCENARIO, OF_CODE, OF_SOURCE,
@@ -153,12 +154,14 @@ GPtrArray *analysis_read_experiments(analysis_results *r, const char *scenario, 
 static void read_run_point(analysis_results *r, const char *keys, analysis_experiment_run *run)
 {
     g_autoptr(sqlite3_stmt) s = analysis_query(r, run->run_id,
-        "SELECT ifnull(group_concat(key || value, char(10)), ''), count(*) FROM sweep_point"
-        " WHERE run_id = ?1 AND key IN (%s)", keys);
-    if (!analysis_row(r, s))
-        return;
-    run->at[ANALYSIS_AT_POINT] = analysis_column(s, 0);
-    run->has_all_keys = sqlite3_column_int64(s, 1) == run->experiment->keys->len;
+        "SELECT key || value FROM sweep_point WHERE run_id = ?1 AND key IN (%s) ORDER BY key",
+        keys);
+    g_autoptr(GString) point = g_string_new(NULL);
+    guint n = 0;
+    while (analysis_row(r, s))
+        g_string_append_printf(point, "%s%s", n++ > 0 ? "\n" : "", analysis_column(s, 0));
+    run->at[ANALYSIS_AT_POINT] = g_intern_string(point->str);
+    run->has_all_keys = n == run->experiment->keys->len;
 }
 
 void analysis_experiment_locate(analysis_results *r, const analysis_experiment *e)
