@@ -60,6 +60,12 @@ distinguish_builds() {
         WHERE run_id <= (SELECT count(*) / 2 FROM run) AND (SELECT count(DISTINCT code_version) FROM run) = 1"
 }
 
+# show COMMAND OPTION...: all runs are new, so the notes on the choice and the age of stored runs are omitted.
+show() {
+    { "$program" "$@" "$db" --versions "$label" --label 'version 1=before' --label 'version 2=after' 2>&1 >&3 |
+        sed '/^note: showing experiments/d; /\[stored-program-runs\]$/d' >&2; } 3>&1
+}
+
 [ -n "${SCENARIO:-}" ] || fail 'name a scenario, as in `make compare-edit SCENARIO=my.ini`'
 [[ ${REPLICATIONS:-20} =~ ^[1-9][0-9]*$ ]] || fail "REPLICATIONS=$REPLICATIONS: expected a positive integer"
 find_policy
@@ -80,8 +86,8 @@ if [ -z "$differing" ]; then
     [ -n "$remeasured" ] || exit 0
 fi
 [ -n "$file" ] || distinguish_builds
-versions=("$db" --versions "$label" --label 'version 1=before' --label 'version 2=after')
 echo
-"$program" compare "${versions[@]}"
-"$program" plot "${versions[@]}" --quiet --figure load-distribution --figure queue --figure nodes --out "$out"
+show compare
+show plot --quiet --figure load-distribution --figure queue --figure nodes --out "$out"
+echo "To add options: $program compare $db --versions $label"
 echo "Figures: load-distribution.svg, queue.svg and nodes.svg in $out"
