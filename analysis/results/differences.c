@@ -2,6 +2,7 @@
 
 #include "analysis/results/differences.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/results/versions.h"
@@ -43,10 +44,16 @@ const analysis_settings *analysis_settings_of(analysis_results *r, int64_t run_i
     return analysis_fact_of_run(r, &fact, run_id);
 }
 
+static int compare_with_setting(const void *key, const void *element)
+{
+    return strcmp(key, *(const char *const *)element);
+}
+
 const char *analysis_settings_value(const analysis_settings *s, const char *key)
 {
-    guint at;
-    return g_ptr_array_find(s->keys, key, &at) ? s->values->pdata[at] : NULL;
+    gpointer *found = s->keys->len == 0 ? NULL
+        : bsearch(key, s->keys->pdata, s->keys->len, sizeof *found, compare_with_setting);
+    return found ? s->values->pdata[found - s->keys->pdata] : NULL;
 }
 
 bool analysis_is_same_section(const char *key, const char *other_key)

@@ -28,6 +28,10 @@ void analysis_run_set_pool(analysis_results *results, analysis_run_set *table,
 void analysis_run_set_clear(analysis_run_set *table);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(analysis_run_set, analysis_run_set_clear)
 
+typedef enum analysis_overlap { ANALYSIS_NOT_SHARED, ANALYSIS_SHARED } analysis_overlap;
+/* Keeps the runs whose coordinate `others` share, or those whose coordinate they do not. */
+void analysis_sift_runs(GPtrArray *runs, analysis_overlap wanted, const GPtrArray *others,
+                        analysis_dimension dimension);
 /* A new set of the coordinates that the runs have in one dimension. */
 GHashTable *analysis_coordinates(const GPtrArray *runs, analysis_dimension dimension);
 /* Do `runs` have a coordinate that `others` lack? */
