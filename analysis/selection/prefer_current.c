@@ -7,7 +7,8 @@
 static bool is_counterpart(const analysis_edits *edits, const analysis_experiment_run *x,
                            const analysis_experiment_run *y)
 {
-    const bool is_unswept = edits->options->where_keys && y->experiment->keys->len == 0;
+    const bool is_unswept = edits->options->where_keys &&
+                            (x->experiment->keys->len == 0 || y->experiment->keys->len == 0);
     const analysis_dimension d = is_unswept ? ANALYSIS_AT_SEEDS : ANALYSIS_AT_PAIR;
     if (x->at[ANALYSIS_AT_POLICY] != y->at[ANALYSIS_AT_POLICY] || x->at[d] != y->at[d])
         return false;
