@@ -63,7 +63,6 @@ static const GArray *note_kinds(void)
             .text = g_key_file_get_value(file, *id, "text", NULL),
             .help = g_key_file_get_value(file, *id, "help", NULL),
             .advice = g_key_file_get_value(file, *id, "advice", NULL),
-            .detail = g_key_file_get_value(file, *id, "detail", NULL),
             .affects = catalogue_list(file, *id, "affects", ","),
             .older = catalogue_list(file, *id, "older", "|")};
         g_array_append_val(kinds, kind);

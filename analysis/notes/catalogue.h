@@ -19,7 +19,6 @@ typedef struct analysis_note_kind {
     analysis_note_severity severity;
     const char *text, *help;
     const char *advice;         /* may be NULL for a diagnosis */
-    const char *detail;         /* for notes that have none; may be NULL */
     char **affects, **older;    /* both end with NULL */
 } analysis_note_kind;
 

@@ -7,7 +7,7 @@
 #include "analysis/base/format.h"
 #include "analysis/load/bottlenecks.h"
 #include "analysis/load/samples.h"
-#include "analysis/load/section_rate.h"
+#include "analysis/results/defaults.h"
 
 /* SQL: a setting and a metric of the row `run`. */
 #define SETTING(KEY) "(SELECT value FROM run_param WHERE run_id = run.run_id AND key = " KEY ")"
@@ -66,26 +66,17 @@ static char *check_start_times(analysis_results *results, const char *ids)
         "  GROUP BY p.key HAVING count(DISTINCT p.value) > 1) WHERE run_id IN (%s)", ids, ids);
 }
 
-/* SQL: the settings that keep the traffic of the sweep's first point; NULL if they are unknown. */
+/* The settings that keep the traffic of the sweep's first point. */
 static const char *rates_at_first_point(analysis_results *results, const char *ids)
 {
-    g_autoptr(GString) rates = g_string_new(NULL);
-    const char *point = NULL;
+    const analysis_defaults known = analysis_known_defaults();
     g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
-        "SELECT run_id, substr(key, 1, length(key) - 5), substr(" ANALYSIS_POINT ", 3)"
-        " FROM run JOIN run_param USING (run_id) WHERE key GLOB 'traffic*.load'"
-        " AND quantity(value) > 0"
-        " AND run_id = (SELECT min(run_id) FROM sweep_point WHERE run_id IN (%s))", ids);
-    while (analysis_row(results, s)) {
-        const char *section = analysis_column(s, 1);
-        const double bps = analysis_section_rate_bps(results, sqlite3_column_int64(s, 0), section);
-        if (!(bps > 0))
-            return "NULL";
-        g_string_append_printf(rates, "`%s.rate=%s`, ", section,
-                               analysis_value_text(ANALYSIS_RATE, bps));
-        point = analysis_column(s, 2);
-    }
-    return point ? analysis_sql_text(analysis_print("%sas at %s", rates->str, point)) : "NULL";
+        "SELECT run_id, substr(" ANALYSIS_POINT ", 3) FROM run"
+        " WHERE run_id = (SELECT min(run_id) FROM sweep_point WHERE run_id IN (%s))", ids);
+    if (!known.rates || !analysis_row(results, s))
+        return "";
+    return analysis_print("%s, as at %s", known.rates(results, sqlite3_column_int64(s, 0)),
+                          analysis_column(s, 1));
 }
 
 /* A plan lowers `load` as it adds capacity, so that its traffic stays constant. */
@@ -97,7 +88,7 @@ static char *check_swept_capacity(analysis_results *results, const char *ids)
         " AND p.key GLOB 'traffic*.load' AND p.value <> 'default'"
         " GROUP BY s.key, p.key, p.value HAVING min(s.value) <> max(s.value)", ids);
     return scales ? g_strdup_printf("SELECT run_id, NULL, NULL, %s FROM run WHERE run_id IN (%s)",
-                                    rates_at_first_point(results, ids), ids)
+                                    analysis_sql_text(rates_at_first_point(results, ids)), ids)
                   : NULL;
 }
 

@@ -126,8 +126,7 @@ static const char *fill_placeholders(const char *pattern, const analysis_note *n
     for (size_t i = 0; isfinite(note->value) && i < G_N_ELEMENTS(formats); i++)
         g_string_replace(text, formats[i].placeholder,
                          analysis_value_text(formats[i].unit, note->value), 0);
-    const char *detail = note->detail ? note->detail : note->kind->detail;
-    g_string_replace(text, "{detail}", detail ? detail : "", 0);
+    g_string_replace(text, "{detail}", note->detail ? note->detail : "", 0);
     g_string_replace(text, "{subject}", note->subject ? note->subject : "", 0);
     return g_intern_string(text->str);
 }

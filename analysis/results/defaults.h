@@ -11,6 +11,8 @@ typedef struct analysis_defaults {
      * unknown. Free with g_free. */
     char *(*of)(analysis_results *results, int64_t run_id, const char *key);
     bool (*is_used)(analysis_results *results, int64_t run_id, const char *key);  /* used_keys.h */
+    /* The settings of `rate` that the run's `load` amounts to, as text for a note; interned. */
+    const char *(*rates)(analysis_results *results, int64_t run_id);
 } analysis_defaults;
 
 void analysis_use_defaults(analysis_defaults defaults);
