@@ -50,6 +50,13 @@ const char *analysis_setting_text(const char *key, const char *value)
     return word ? word : value;
 }
 
+void analysis_setting_append(GString *list, const char *key, const char *value)
+{
+    if (value)
+        g_string_append_printf(list, "%s%s=%s", list->len > 0 ? ", " : "", key,
+                               analysis_setting_text(key, value));
+}
+
 const char *analysis_setting_phrase(const char *key, const char *text)
 {
     double number;

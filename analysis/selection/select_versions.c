@@ -4,6 +4,7 @@
 
 #include "analysis/base/format.h"
 #include "analysis/results/versions.h"
+#include "analysis/selection/selection_label.h"
 
 static guint count_run_versions(analysis_results *r, const GArray *run_ids)
 {
@@ -196,7 +197,7 @@ static GArray *read_paired_versions(analysis_results *r, const char *runs, const
     return versions;
 }
 
-GArray *analysis_paired_versions(analysis_results *r, const GArray *run_ids, const char *policy,
+GArray *analysis_paired_versions(analysis_results *r, GArray *run_ids, const char *policy,
                                  const char *const *words, GError **error)
 {
     g_autofree char *all = analysis_ids(run_ids);
@@ -220,6 +221,11 @@ GArray *analysis_paired_versions(analysis_results *r, const GArray *run_ids, con
     if (!numbers)
         return NULL;
     g_autoptr(GArray) paired = read_paired_versions(r, list->str, numbers);
+    g_array_set_size(run_ids, 0);
+    ANALYSIS_EACH_IN(const analysis_version_runs, v, paired)
+        g_array_append_vals(run_ids, v->run_ids->data, v->run_ids->len);
+    if (words)
+        analysis_selection_narrow(r, run_ids);
     if (paired->len >= 2)
         return g_steal_pointer(&paired);
     analysis_bad(error, "%s: has no two versions of `%s` with a common replication", r->path,

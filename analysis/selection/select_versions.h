@@ -27,7 +27,7 @@ typedef struct analysis_version_runs {
 } analysis_version_runs;
 
 /* The versions (analysis_version_runs) of a policy that `words` chooses, each with the runs that
- * can be paired with the others, and without repeated runs. NULL with *error if there are fewer
- * than two among `run_ids`. */
-GArray *analysis_paired_versions(analysis_results *results, const GArray *run_ids,
+ * can be paired with the others, and without repeated runs. Reduces `run_ids` to these runs.
+ * NULL with *error if there are fewer than two versions. */
+GArray *analysis_paired_versions(analysis_results *results, GArray *run_ids,
                                  const char *policy, const char *const *words, GError **error);

@@ -43,12 +43,8 @@ static void put_replacement(analysis_results *r, const analysis_experiment_run *
                                             x->experiment->keys};
     g_autoptr(GPtrArray) keys = analysis_differing_keys(now, before, ANALYSIS_ALL_KEYS, G_MAXUINT);
     g_autoptr(GString) text = g_string_new(NULL);
-    ANALYSIS_EACH(const char, key, keys) {
-        const char *value = analysis_settings_value(now.settings, key);
-        if (value)
-            g_string_append_printf(text, "%s%s=%s", text->len ? ", " : "", key,
-                                   analysis_setting_text(key, value));
-    }
+    ANALYSIS_EACH(const char, key, keys)
+        analysis_setting_append(text, key, analysis_settings_value(now.settings, key));
     /* Otherwise the keys would seem to cause the whole difference. */
     const char *both = analysis_print("%" G_GINT64_FORMAT ", %" G_GINT64_FORMAT, x->run_id,
                                       x->replaces->run_id);
@@ -103,18 +99,15 @@ static bool is_set_for_policy(analysis_results *r, const analysis_run_set *t,
     return analysis_run_uses_key(r, x->run_id, key);
 }
 
-static void put_own_sets(analysis_results *r, const analysis_run_set *t, const char *policy,
-                         analysis_selection *s)
+static void put_own_sets(analysis_results *r, const analysis_run_set *t,
+                         const analysis_experiment_run *x, analysis_selection *s)
 {
-    const analysis_experiment_run *x = analysis_run_of_policy(t->runs, policy);
+    const char *policy = x->at[ANALYSIS_AT_POLICY];
     g_autoptr(GString) text = g_string_new(g_hash_table_lookup(s->replacements, policy));
-    ANALYSIS_EACH(const char, key, x->experiment->overridden) {
-        if (strstr(text->str, analysis_print("%s=", key)) || !is_set_for_policy(r, t, s, x, key))
-            continue;
-        const char *value = analysis_settings_value(analysis_settings_of(r, x->run_id), key);
-        g_string_append_printf(text, "%s%s=%s", text->len ? ", " : "", key,
-                               analysis_setting_text(key, value));
-    }
+    const analysis_settings *settings = analysis_settings_of(r, x->run_id);
+    ANALYSIS_EACH(const char, key, x->experiment->overridden)
+        if (!strstr(text->str, analysis_print("%s=", key)) && is_set_for_policy(r, t, s, x, key))
+            analysis_setting_append(text, key, analysis_settings_value(settings, key));
     if (text->len > 0)
         g_hash_table_insert(s->own_settings, (gpointer)policy,
                             (gpointer)g_intern_string(text->str));
@@ -133,10 +126,10 @@ static GPtrArray *experiments_in_table(const GPtrArray *experiments, const analy
     return shown;
 }
 
-/* "2,5-7", as --experiment reads it. */
+/* "experiments 2,5-7", with the numbers as --experiment reads them. */
 static const char *experiment_ranges(const GArray *numbers)
 {
-    g_autoptr(GString) text = g_string_new(NULL);
+    g_autoptr(GString) text = g_string_new(numbers->len > 1 ? "experiments " : "experiment ");
     const int64_t *n = (const int64_t *)(const void *)numbers->data;
     for (guint first = 0, last; first < numbers->len; first = last + 1) {
         last = first;
@@ -161,8 +154,7 @@ static void put_experiments_settings(const GPtrArray *shown, analysis_selection 
         out->code = e->code;
     }
     out->swept = g_intern_string(swept->str);
-    out->name = analysis_print("experiment%s %s", shown->len > 1 ? "s" : "",
-                               experiment_ranges(out->numbers));
+    out->name = experiment_ranges(out->numbers);
 }
 
 /* Appends what makes the shown runs incomplete or out of date. */
@@ -225,19 +217,18 @@ analysis_selection *analysis_selection_new(analysis_results *r, const GPtrArray 
                               .replacements = g_hash_table_new(g_str_hash, g_str_equal),
                               .own_settings = g_hash_table_new(g_str_hash, g_str_equal)};
     put_selected_runs(r, t, s);
-    ANALYSIS_EACH(const char, policy, s->policies) {
-        const analysis_experiment_run *x = analysis_run_of_policy(t->runs, policy);
-        if (x->replaces && s->policies->len > 1)
-            put_replacement(r, x, s->replacements);
-    }
     g_autoptr(GPtrArray) shown = experiments_in_table(experiments, t);
     const analysis_experiment *first = shown->pdata[0];
     s->is_one_table = shown->len == 1 && first->name && !analysis_is_command(first, "plan");
     g_autoptr(GHashTable) points = analysis_coordinates(t->runs, ANALYSIS_AT_POINT);
     s->has_one_point = g_hash_table_size(points) == 1 && !g_hash_table_contains(points, NULL);
     put_experiments_settings(shown, s);
-    ANALYSIS_EACH(const char, policy, s->policies)
-        put_own_sets(r, t, policy, s);
+    ANALYSIS_EACH(const char, policy, s->policies) {
+        const analysis_experiment_run *x = analysis_run_of_policy(t->runs, policy);
+        if (x->replaces && s->policies->len > 1)
+            put_replacement(r, x, s->replacements);
+        put_own_sets(r, t, x, s);
+    }
     put_selection_line(r, experiments, shown, t, s);
     return s;
 }
@@ -261,6 +252,21 @@ void analysis_selection_apply(analysis_results *r, analysis_selection *s)
     r->free_selection = analysis_selection_free;
     analysis_restrict_points(r, analysis_print("instr(%s, char(10) || key || char(10))",
                                                analysis_sql_text(s->swept)));
+}
+
+void analysis_selection_narrow(analysis_results *r, const GArray *run_ids)
+{
+    analysis_selection *s = r->selection;
+    if (!s)
+        return;
+    g_autofree char *ids = analysis_ids(run_ids);
+    for (guint i = s->numbers->len; i-- > 0 && s->numbers->len > 1;)
+        if (!analysis_any(r, "SELECT 1 FROM request WHERE run_id IN (%s) AND request_id = %"
+                          G_GINT64_FORMAT, ids, g_array_index(s->numbers, int64_t, i))) {
+            g_array_remove_index(s->numbers, i);
+            g_ptr_array_remove_index(s->sets, i);
+        }
+    s->name = experiment_ranges(s->numbers);
 }
 
 bool analysis_is_one_table(const analysis_results *r)

@@ -33,12 +33,15 @@ void analysis_selection_apply(analysis_results *results, analysis_selection *sel
 
 /* The following functions refer to results->selection, which may be NULL. */
 
+/* Drops the experiments that have none of these runs from `numbers`, `sets` and `name`. */
+void analysis_selection_narrow(analysis_results *results, const GArray *run_ids);
 /* Are the runs known to differ only by policy, random numbers and swept keys? */
 bool analysis_is_one_table(const analysis_results *results);
 /* If a later `run` has replaced this policy: the keys in which it differs from the policy that it
  * replaced, as "policy.light=50 %". Otherwise NULL. */
 const char *analysis_replacing_settings(const analysis_results *results, const char *policy);
-/* The same, together with the policy's values of --set that some selected experiment lacks. */
+/* The same, together with the policy's values of --set that some selected experiment lacks.
+ * Tables name these, but legends do not. */
 const char *analysis_own_settings(const analysis_results *results, const char *policy);
 /* The values of --set that all selected experiments have, as "KEY=VALUE"; interned. */
 GPtrArray *analysis_common_sets(const analysis_results *results);
