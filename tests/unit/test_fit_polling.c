@@ -35,19 +35,28 @@ static int next_poll(poller kind, int t, int step, int event, GRand *rng)
     }
 }
 
+static GString *polled_header(polled_form form)
+{
+    return g_string_new(form == RATE ? "time,traffic (Mbit/s)\n" : "time,traffic (MB)\n");
+}
+
+static void append_poll(GString *out, polled_form form, int from, int to, double from_mbit,
+                        double to_mbit)
+{
+    const double mbit = to_mbit - (form == COUNTER ? 0 : from_mbit);
+    g_string_append_printf(out, "%d,%.3f\n", FIT_MIDNIGHT + (form == VOLUME_AT_START ? from : to),
+                           form == RATE ? mbit / (to - from) : mbit / 8);
+}
+
 static char *polled_text(poller kind, polled_form form, int step, int peak, GRand *rng)
 {
-    GString *out = g_string_new(form == RATE ? "time,traffic (Mbit/s)\n" : "time,traffic (MB)\n");
+    GString *out = polled_header(form);
     const int event = peak + g_rand_int_range(rng, -2 * HOUR, 2 * HOUR);
     for (int from = 0, to; from < END; from = to) {
         to = next_poll(kind, from, step, event, rng);
         if (kind == MISSED_POLLS && abs(to - peak) > step && g_rand_double(rng) < 0.03)
             continue;
-        const double mbit =
-            megabits_until(to, peak) - (form == COUNTER ? 0 : megabits_until(from, peak));
-        g_string_append_printf(out, "%d,%.3f\n",
-                               FIT_MIDNIGHT + (form == VOLUME_AT_START ? from : to),
-                               form == RATE ? mbit / (to - from) : mbit / 8);
+        append_poll(out, form, from, to, megabits_until(from, peak), megabits_until(to, peak));
     }
     return g_string_free(out, FALSE);
 }
@@ -86,6 +95,45 @@ Test(fit_polling, every_poller_finds_the_busy_hour)
         for (polled_form form = 0; form < FORMS; form++)
             for (guint32 seed = 0; seed < SEEDS; seed++)
                 check_polled_fit(kind, form, seed);
+}
+
+/* The integral of 100 Mbit/s, with 900 Mbit/s in the hour that begins at `busy`. */
+static double sharp_megabits_until(int t, int busy)
+{
+    return 100.0 * t + 800.0 * CLAMP(t - busy, 0, HOUR);
+}
+
+/* The schedule includes the time `busy`. After a restart, it continues from the extra poll. */
+static void check_sharp_hour(polled_form form, int step, int busy, int extra, bool restarts)
+{
+    g_autoptr(GString) text = polled_header(form);
+    for (int from = busy % step, to; from < 30 * HOUR; from = to) {
+        to = from + step - (restarts ? 0 : (from - busy % step) % step);
+        to = from < extra && extra < to ? extra : to;
+        append_poll(text, form, from, to, sharp_megabits_until(from, busy),
+                    sharp_megabits_until(to, busy));
+    }
+    g_autoptr(sim_fit_result) fit = fit_polls(text->str);
+    cr_expect_float_eq(fit->demand->bps, 900e6, 1e6, "form %d, step %d, busy %d, extra %d: %g",
+                       form, step, busy, extra, fit->demand->bps);
+}
+
+Test(fit_polling, an_extra_poll_does_not_dilute_a_sharp_busy_hour)
+{
+    static const int minutes[] = {-50, -30, -10, -1, 1, 10, 30, 50, 59, 61, 70, 90, 110};
+    for (polled_form form = 0; form < FORMS; form++)
+        for (int step = HOUR / 4; step <= HOUR; step *= 2)
+            for (size_t i = 0; i < G_N_ELEMENTS(minutes); i++)
+                for (int busy = 12 * HOUR; busy <= 12 * HOUR + 720; busy += 720)
+                    check_sharp_hour(form, step, busy, busy + 60 * minutes[i], false);
+}
+
+Test(fit_polling, a_restart_does_not_dilute_a_sharp_busy_hour)
+{
+    for (polled_form form = 0; form < FORMS; form++)
+        for (int step = HOUR / 4; step <= HOUR; step *= 2)
+            for (int late = step / 6; late < step; late += step / 3)
+                check_sharp_hour(form, step, 12 * HOUR, 13 * HOUR + late, true);
 }
 
 Test(fit_polling, fast_polls_during_a_surge_count_only_for_its_duration)

@@ -303,6 +303,7 @@ void sim_samples_check(sim_throughputs *all, const sim_fit_request *request,
             differentiate_counter(series);
         else
             sim_samples_to_rates(series, event_s, request->repeats);
+        sim_samples_align_extra_polls(series);
         store_checked_samples(all, series, request->outliers);
         g_clear_pointer(&series->pending, g_array_unref);
     }

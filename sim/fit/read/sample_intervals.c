@@ -85,25 +85,55 @@ static bool differ_only_by_jitter(double a_s, double b_s)
     return fabs(a_s - b_s) <= 0.1 * b_s + fmin(b_s, 1);
 }
 
-/* A volume may bear the time of the end of its interval, or that of the start. Where this matters,
- * the interval is the one that better continues the previous sample, which is already a rate. */
-static double interval_of_volume(const sim_throughput *series, guint i)
+/* Returns the time that a sample has measured, if its timestamp marks the start or the end. */
+static double measured_interval(const sim_throughput *series, guint i, bool marks_start)
+{
+    const guint n = series->pending->len, poll = i + marks_start;
+    const double interval_s = time_since_poll(series, poll);
+    if (n < 2 || (poll > 0 && poll < n))
+        return interval_s;
+    /* The gap at an end of the series may have been shortened by an extra poll. */
+    return is_run_of_gaps(sim_series_pending(series), n, poll == 0 ? 0 : n - 2)
+        ? interval_s : fmax(interval_s, series->step_s);
+}
+
+/* Measures how much the rate changes from the volume i - 1 to the volume i. The root makes one
+ * sharp change, as in real traffic, cost less than the several that wrong intervals cause. */
+static double cost_of_rate_change(const sim_throughput *series, guint i, bool marks_start)
 {
     const sim_sample *s = sim_series_pending(series);
-    const double before_s = time_since_poll(series, i), after_s = time_since_poll(series, i + 1);
-    if (i == 0)     /* The first gap alone may have been shortened by an extra poll. */
-        return series->pending->len > 1 && is_run_of_gaps(s, series->pending->len, 0)
-            ? after_s : fmax(after_s, series->step_s);
-    if (series->is_irregular || differ_only_by_jitter(after_s, before_s))
-        return before_s;
-    const bool fits_longer = 8 * s[i].value > s[i - 1].value * sqrt(before_s * after_s);
-    return fits_longer ? fmax(before_s, after_s) : fmin(before_s, after_s);
+    const double a = s[i - 1].value / measured_interval(series, i - 1, marks_start);
+    const double b = s[i].value / measured_interval(series, i, marks_start);
+    return a + b > 0 ? sqrt(fabs(a - b) / (a + b)) : 0;
+}
+
+static bool interval_changes_at(const sim_throughput *series, guint i)
+{
+    return !differ_only_by_jitter(measured_interval(series, i, true),
+                                  measured_interval(series, i, false));
+}
+
+/* The volumes of a series bear either the start or the end of their intervals. Where the interval
+ * changes, the right reading gives steadier rates. The result is positive if that is the start. */
+static double evidence_of_start_times(const sim_throughput *series)
+{
+    double evidence = 0;
+    for (guint i = 1; i < series->pending->len; i++)
+        if (interval_changes_at(series, i - 1) || interval_changes_at(series, i))
+            evidence +=
+                cost_of_rate_change(series, i, false) - cost_of_rate_change(series, i, true);
+    return evidence;
+}
+
+static bool has_start_times(const sim_throughput *series)
+{
+    return series->is_counter || series->start_evidence > 0;
 }
 
 /* Regular rates all stand for the usual step, so that their weighted mean is the arithmetic one. */
 static double interval_of_rate(const sim_throughput *series, guint i)
 {
-    const double interval_s = time_since_poll(series, i);
+    const double interval_s = measured_interval(series, i, false);
     return differ_only_by_jitter(interval_s, series->step_s) ? series->step_s : interval_s;
 }
 
@@ -183,10 +213,12 @@ void sim_samples_to_rates(sim_throughput *series, double event_s, sim_repeats re
         sum_events_in_bins(series);
         return;
     }
+    if (is_volume && !series->is_irregular)
+        series->start_evidence += evidence_of_start_times(series);
     for (guint i = 0; i < series->pending->len; i++) {
         sim_sample *s = &sim_series_pending(series)[i];
         const double averaged = s->interval_s;
-        const double interval_s = is_volume ? interval_of_volume(series, i)
+        const double interval_s = is_volume ? measured_interval(series, i, has_start_times(series))
                                             : interval_of_rate(series, i);
         s->value *= is_volume ? 8 / interval_s : 1;
         s->interval_s = (float)interval_s;
@@ -207,4 +239,74 @@ double sim_samples_longest_event(const sim_throughput *longest)
     if (has_irregular_times(longest))
         return SIM_HOUR_S;
     return longest->is_irregular ? fmax(longest->step_s, SIM_HOUR_S) : 0;
+}
+
+/* Returns the poll that is one step after the poll `from`, if only extra polls lie between them.
+ * Otherwise it returns the next poll. A spell of faster polling keeps its finer resolution. */
+static guint next_scheduled_poll(const sim_throughput *series, guint from)
+{
+    enum { MOST_EXTRA_POLLS = 16 };
+    const sim_sample *s = sim_series_pending(series);
+    const guint n = series->pending->len;
+    if (from + 2 >= n)
+        return from + 1;
+    const double step_s =
+        fmax(sim_samples_step_near(series, from), sim_samples_step_near(series, from + 1));
+    const double due_s = s[from].time_s + step_s;
+    double longest_s = 0;
+    guint to = from;
+    for (; to + 1 < n && fabs(s[to + 1].time_s - due_s) < fabs(s[to].time_s - due_s); to++) {
+        if (to - from > MOST_EXTRA_POLLS)
+            return from + 1;
+        longest_s = fmax(longest_s, s[to + 1].time_s - s[to].time_s);
+    }
+    const bool is_divided = to > from + 1 && longest_s < step_s &&
+                            fabs(s[to].time_s - due_s) < 0.03 * step_s;
+    return is_divided && longest_s > 0.3 * step_s && !is_run_of_gaps(s, n, from) ? to : from + 1;
+}
+
+static int64_t quarter_of_sample(const sim_sample *sample)
+{
+    return (int64_t)(sample->time_s / SIM_QUARTER_S);
+}
+
+/* A restart or a change of the step puts short samples into the quarter of a long one, where they
+ * would dilute it in every hour. They move to the adjacent quarter, unless they would distort the
+ * sample in that quarter more. */
+static void clear_quarter_of_long_sample(sim_throughput *series, guint at)
+{
+    sim_sample *s = sim_series_pending(series);
+    const int64_t n = series->pending->len, side = has_start_times(series) ? -1 : 1;
+    const int64_t quarter = quarter_of_sample(&s[at]);
+    int64_t end = at + side;
+    while (end >= 0 && end < n && quarter_of_sample(&s[end]) == quarter)
+        end += side;
+    const bool is_occupied = end >= 0 && end < n && quarter_of_sample(&s[end]) == quarter + side;
+    for (int64_t i = at + side; i != end; i += side) {
+        if (s[i].time_s == s[at].time_s || s[i].interval_s > 0.95 * s[at].interval_s)
+            continue;
+        if (!is_occupied || fabs(s[i].value - s[end].value) < fabs(s[i].value - s[at].value))
+            s[i].time_s = (double)MAX(quarter + side, 0) * SIM_QUARTER_S;
+    }
+}
+
+void sim_samples_align_extra_polls(sim_throughput *series)
+{
+    sim_sample *s = sim_series_pending(series);
+    const guint n = series->pending->len;
+    if (series->is_irregular)
+        return;
+    /* The schedule is found from the original times, so none changes until all are known. */
+    g_autofree double *times_s = g_new(double, n);
+    for (guint from = 0, to; from < n; from = to) {
+        to = next_scheduled_poll(series, from);
+        times_s[from] = s[from].time_s;
+        for (guint i = from + 1; i < to; i++)
+            times_s[i] = s[has_start_times(series) ? from : to].time_s;
+    }
+    for (guint i = 0; i < n; i++)
+        s[i].time_s = times_s[i];
+    for (guint i = 0; i < n; i++)
+        if (s[i].interval_s > 0.95 * SIM_QUARTER_S)
+            clear_quarter_of_long_sample(series, i);
 }

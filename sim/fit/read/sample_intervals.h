@@ -18,3 +18,7 @@ double sim_samples_longest_event(const sim_throughput *longest);
  * same timestamp are added, and so are those of each second if the log has several per second.
  * event_s: if the file is such a log, the longest time for which one row can stand; otherwise 0. */
 void sim_samples_to_rates(sim_throughput *series, double event_s, sim_repeats repeats);
+/* A sample counts in the quarter of its timestamp. This gives the parts into which extra polls have
+ * divided an interval the timestamp of the whole, so that no hour has only some of them. It is the
+ * last step, since the samples must have their intervals, and may share a time afterwards. */
+void sim_samples_align_extra_polls(sim_throughput *series);

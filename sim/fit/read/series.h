@@ -106,6 +106,7 @@ typedef struct sim_throughput {
     int64_t resets;             /* falls to below half */
     double earliest_s, latest_s, step_s;
     double intervals_s;         /* the sum of the times for which its samples stand */
+    double start_evidence;      /* positive if its volumes bear the start of their intervals */
     double lowest_bps, highest_bps, level_bps;  /* of all samples but spikes; level: their mean */
     bool is_negative, is_counter, is_irregular;
     bool is_binned;             /* Its events are so dense that they are summed by the second. */
