@@ -51,7 +51,7 @@ static int compare_with_setting(const void *key, const void *element)
 
 const char *analysis_settings_value(const analysis_settings *s, const char *key)
 {
-    gpointer *found = s->keys->len == 0 ? NULL
+    gpointer *found = !key || s->keys->len == 0 ? NULL
         : bsearch(key, s->keys->pdata, s->keys->len, sizeof *found, compare_with_setting);
     return found ? s->values->pdata[found - s->keys->pdata] : NULL;
 }
