@@ -70,8 +70,8 @@ bool sim_recorded_key_is_used(analysis_results *results, int64_t run_id, const c
     static const char *const conditions[] = {
         [MODEL_STATIC_NEVER] = "0",
         [MODEL_STATIC_ALWAYS] = "1",
-        [MODEL_STATIC_IF_SWITCHED] = "value IN ('leave', 'haha', 'forged-switch')"
-                                     " AND (key GLOB '*.kind' OR key GLOB '*.failure')",
+        [MODEL_STATIC_IF_SWITCHED] = ("value IN ('leave', 'haha', 'forged-switch')"
+                                      " AND (key GLOB '*.kind' OR key GLOB '*.failure')"),
         [MODEL_STATIC_IF_HAHA] = "key = 'system.kind' AND value = 'haha'"};
     if (!g_str_has_prefix(path, "policy."))
         return true;
