@@ -7,20 +7,19 @@
 # the working tree is compiled. The program is copied to each TARGET, and kept in BUILD/commit until another commit is
 # built. The working tree is not touched.
 set -euo pipefail
-rev=$1 build=$2
+rev=$1 build=$2 scripts=$(dirname "$(realpath "$0")")
 shift 2
 commit=$(git rev-parse --quiet --verify "$rev^{commit}" 2>/dev/null) || {
     echo "previous: git knows no commit \`$rev\` here; give mip6sim diff another build with --with" >&2
     exit 1
 }
-kept=$build/commit/$commit tree=$build/commit/tree
+# FLAGS can define macros, and so change what the same commit does.
+kept=$build/commit/$commit-$(cksum <<<"${FLAGS:-}" | cut -d' ' -f1) tree=$build/commit/tree
 
-# Files that equal those of the working tree get their time; the others are newer than every object.
+# The sources become older than every object, so that only their contents decide what is compiled.
 extract_commit() {
     git archive "$commit" | tar -x -m -C "$tree"
-    git ls-tree -r --name-only "$commit" Makefile proto sim models analysis | while read -r file; do
-        ! cmp -s "$file" "$tree/$file" || touch -r "$file" "$tree/$file"
-    done
+    find "$tree" ! -name Makefile -exec touch -h -d 2000-01-01 {} +
 }
 
 # Objects name their headers by paths that include the build directory, which must therefore be the default one.
@@ -30,6 +29,8 @@ copy_objects() {
         [ ! -d "$folder" ] || cp -a "$folder" "$tree/build"
     done
     rm -f "$tree"/build/gen/*.h
+    # The Makefile of an earlier release would not check the contents.
+    (cd "$tree" && "$scripts/stale.sh" build | xargs rm -f)
 }
 
 # Link-time optimisation is slow, unless the optimised packet path of the working tree also fits the commit.

@@ -91,8 +91,9 @@ void sim_stale_warn(void)
     if (!checkout)
         return;
     g_autoptr(GPtrArray) sources = simulation_sources(checkout);
+    if (sources->len == 0 || sources_match_program(sources, checkout))
+        return;
+    /* A restored backup differs from what was built, although it is older than the program. */
     const char *newer = newer_source(sources, program);
-    /* Copying a checkout, or undoing an edit, gives a file a new time but the same contents. */
-    if (newer && !sources_match_program(sources, checkout))
-        sim_cli_tell_note("stale-program", newer + strlen(checkout), NAN);
+    sim_cli_tell_note("stale-program", newer ? newer + strlen(checkout) : "its sources", NAN);
 }
