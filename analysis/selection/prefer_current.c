@@ -36,7 +36,7 @@ static const analysis_experiment *find_counterparts(const analysis_edits *edits,
             analysis_run_of_policy(e->first_runs, any->at[ANALYSIS_AT_POLICY]);
         if (!version || !e->name || e->code != own->code || e->inputs != own->inputs ||
             !analysis_may_share_file(e, own) || (first && first->maker != version->maker) ||
-            analysis_edit_since(edits, version))
+            analysis_edit_since(edits, version, NULL))
             continue;
         analysis_experiment_locate(edits->results, e);
         ANALYSIS_EACH(analysis_experiment_run, y, e->runs)
