@@ -9,7 +9,7 @@
 
 /* The runs that the options ask for, which also become results->selection. If their experiments are
  * unknown or no experiment fits, these are the runs of analysis_select_by_settings, and there is no
- * selection. NULL with *error. Call this once for an open file. */
+ * selection. NULL with *error. Do not call this again once there is a selection. */
 analysis_selected_runs *analysis_select(analysis_results *results,
                                         const analysis_select_options *options, GError **error);
 /* The runs (int64_t) of results->selection, or else those that analysis_select would choose; or
