@@ -126,10 +126,17 @@ static GPtrArray *experiments_in_table(const GPtrArray *experiments, const analy
     return shown;
 }
 
-/* "experiments 2,5-7", with the numbers as --experiment reads them. */
-static const char *experiment_ranges(const GArray *numbers)
+static gint by_listed_number(gconstpointer a, gconstpointer b)
 {
-    g_autoptr(GString) text = g_string_new(numbers->len > 1 ? "experiments " : "experiment ");
+    const int64_t x = *(const int64_t *)a, y = *(const int64_t *)b;
+    return (x > y) - (x < y);
+}
+
+const char *analysis_number_ranges(const GArray *unsorted)
+{
+    g_autoptr(GArray) numbers = g_array_copy((GArray *)unsorted);
+    g_array_sort(numbers, by_listed_number);
+    g_autoptr(GString) text = g_string_new(NULL);
     const int64_t *n = (const int64_t *)(const void *)numbers->data;
     for (guint first = 0, last; first < numbers->len; first = last + 1) {
         last = first;
@@ -141,6 +148,12 @@ static const char *experiment_ranges(const GArray *numbers)
                                    n[last]);
     }
     return g_intern_string(text->str);
+}
+
+static const char *experiment_ranges(const GArray *numbers)
+{
+    return analysis_print("experiment%s %s", numbers->len > 1 ? "s" : "",
+                          analysis_number_ranges(numbers));
 }
 
 static void put_experiments_settings(const GPtrArray *shown, analysis_selection *out)

@@ -2,7 +2,7 @@
 
 #pragma once
 
-#include "analysis/results/results.h"
+#include "analysis/compare/compare.h"
 
 #define SIM_EXPERIMENT_ENTRY(list) \
     {"experiment", 0, 0, G_OPTION_ARG_FILENAME, list, \
@@ -14,6 +14,14 @@ bool sim_cli_one_selector(const char *experiments, const char *runs);
 /* Says in one line which experiment is shown, unless the file has no other and this build made
  * it. */
 void sim_cli_tell_experiment(const analysis_results *results);
+/* What a command with these options must add to select exactly the compared runs (int64_t), such as
+ * "--experiment 3". Do not free it. */
+const char *sim_pinning_options(analysis_results *results, const analysis_comparison *c,
+                                const analysis_compare_options *options, const GArray *compared);
+/* A combined table can fail a requirement (analysis_requirement) on a policy that the user no
+ * longer has in mind. This names such policies, and the option that leaves them out. */
+void sim_tell_earlier_failures(analysis_results *results, const analysis_comparison *c,
+                               const GPtrArray *requirements);
 /* Selects the experiment that this command has recorded in the results file `out`. */
 void sim_select_own_experiment(analysis_results *results, const char *out);
 /* Appends the table of `list experiments`, or the elements of its JSON array. rest: the arguments
