@@ -17,6 +17,8 @@ typedef struct analysis_selection {
     const char *code;           /* the code version of the last of them */
     const char *name;           /* "experiment 7", or "experiments 2,7" */
     const char *line;           /* `name`, its command line, and what else the user should know */
+    /* With `prefers_sweep`, if all sweeps are superseded: the experiments of the last, as "2,3". */
+    const char *superseded_sweep;
     bool has_one_point;         /* its swept keys, if any, have the same values in all runs */
     bool has_later_run;         /* a `run` has joined a comparison */
     bool is_one_table;          /* its runs are those of one `run`, `compare` or `sweep` */
