@@ -19,15 +19,9 @@ static const char *with_all_plan_runs(analysis_results *results)
 /* Runs (int64_t) of the plan that meet an SQL condition on `p` and `run`. */
 static GArray *planned_runs(analysis_results *results, const char *condition)
 {
-    GArray *ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
-    g_autoptr(sqlite3_stmt) s = analysis_query(results, 0,
+    return analysis_integers(results,
         "%s SELECT DISTINCT run_id FROM p JOIN run USING (run_id) WHERE %s ORDER BY 1",
         with_all_plan_runs(results), condition);
-    while (analysis_row(results, s)) {
-        const int64_t id = sqlite3_column_int64(s, 0);
-        g_array_append_val(ids, id);
-    }
-    return ids;
 }
 
 GArray *analysis_all_plan_runs(analysis_results *results)

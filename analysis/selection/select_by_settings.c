@@ -389,15 +389,11 @@ void analysis_selected_runs_free(analysis_selected_runs *choice)
 
 GArray *analysis_unpaired_runs(analysis_results *r, const char *ids)
 {
-    GArray *unpaired = g_array_new(FALSE, FALSE, sizeof(int64_t));
-    g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
+    return analysis_integers(r,
         "WITH done AS MATERIALIZED (SELECT run_id, policy, " ANALYSIS_REPLICATION " AS seeds"
         "  FROM run WHERE run_id IN (%s))"
         " SELECT run_id FROM done WHERE seeds IN (SELECT seeds FROM done GROUP BY seeds"
         "  HAVING count(DISTINCT policy) < (SELECT count(DISTINCT policy) FROM done))", ids);
-    while (analysis_row(r, s))
-        g_array_append_val(unpaired, (int64_t){sqlite3_column_int64(s, 0)});
-    return unpaired;
 }
 
 /* ---- runs that the user names ---------------------------------------------------------------- */
@@ -415,18 +411,13 @@ static bool read_run_number(const char **c, int64_t *value)
 /* Add runs that are not in the list yet. False if no run has a number from `first` to `last`. */
 static bool add_run_range(analysis_results *r, int64_t first, int64_t last, GArray *ids)
 {
-    g_autofree char *list = analysis_text(r,
-        "SELECT group_concat(run_id) FROM (SELECT run_id FROM run WHERE run_id BETWEEN %"
-        G_GINT64_FORMAT " AND %" G_GINT64_FORMAT " ORDER BY 1)", first, last);
-    if (!list)
-        return false;
-    g_auto(GStrv) words = g_strsplit(list, ",", -1);
-    for (char **w = words; *w; w++) {
-        int64_t id = g_ascii_strtoll(*w, NULL, 10);
-        if (!analysis_is_among(ids, id))
-            g_array_append_val(ids, id);
-    }
-    return true;
+    g_autoptr(GArray) range = analysis_integers(r,
+        "SELECT run_id FROM run WHERE run_id BETWEEN %" G_GINT64_FORMAT " AND %" G_GINT64_FORMAT
+        " ORDER BY 1", first, last);
+    ANALYSIS_EACH_IN(const int64_t, id, range)
+        if (!analysis_is_among(ids, *id))
+            g_array_append_vals(ids, id, 1);
+    return range->len > 0;
 }
 
 const char *analysis_run_range_hint(analysis_results *r)

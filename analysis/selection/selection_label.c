@@ -126,16 +126,8 @@ static GPtrArray *experiments_in_table(const GPtrArray *experiments, const analy
     return shown;
 }
 
-static gint by_listed_number(gconstpointer a, gconstpointer b)
+const char *analysis_number_ranges(const GArray *numbers)
 {
-    const int64_t x = *(const int64_t *)a, y = *(const int64_t *)b;
-    return (x > y) - (x < y);
-}
-
-const char *analysis_number_ranges(const GArray *unsorted)
-{
-    g_autoptr(GArray) numbers = g_array_copy((GArray *)unsorted);
-    g_array_sort(numbers, by_listed_number);
     g_autoptr(GString) text = g_string_new(NULL);
     const int64_t *n = (const int64_t *)(const void *)numbers->data;
     for (guint first = 0, last; first < numbers->len; first = last + 1) {

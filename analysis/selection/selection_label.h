@@ -33,7 +33,7 @@ void analysis_selection_free(analysis_selection *selection);
  * table sweep_point of this connection is limited to the selection's keys. Call this once. */
 void analysis_selection_apply(analysis_results *results, analysis_selection *selection);
 
-/* Numbers (int64_t) as --experiment and --runs read them, such as "2,5-7"; interned. */
+/* Ascending numbers (int64_t) as --experiment and --runs read them, such as "2,5-7"; interned. */
 const char *analysis_number_ranges(const GArray *numbers);
 
 /* The following functions refer to results->selection, which may be NULL. */

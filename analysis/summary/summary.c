@@ -631,14 +631,11 @@ static void put_brief_tables(table *whole)
  * Returns NULL if the file is damaged. */
 static GPtrArray *complete_groups(analysis_results *r, const char *ids)
 {
-    g_autoptr(GArray) run_ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
-    g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
+    g_autoptr(GArray) run_ids = analysis_integers(r,
         "SELECT max(run_id) FROM json_each('[%s]') JOIN run ON run_id = value"
         " WHERE status = 'complete'"
         " GROUP BY scenario, policy, config_sha256, code_version, seed, replication"
         " ORDER BY min(key)", ids);
-    while (analysis_row(r, s))
-        g_array_append_val(run_ids, (int64_t){sqlite3_column_int64(s, 0)});
     return analysis_group_runs(r, (const int64_t *)(void *)run_ids->data, run_ids->len, NULL);
 }
 

@@ -14,10 +14,10 @@ bool sim_cli_one_selector(const char *experiments, const char *runs);
 /* Says in one line which experiment is shown, unless the file has no other and this build made
  * it. */
 void sim_cli_tell_experiment(const analysis_results *results);
-/* What a command with these options must add to select exactly the compared runs (int64_t), such as
+/* What a command with these options must add to select exactly the compared runs, such as
  * "--experiment 3". Do not free it. */
 const char *sim_pinning_options(analysis_results *results, const analysis_comparison *c,
-                                const analysis_compare_options *options, const GArray *compared);
+                                const analysis_compare_options *options);
 /* A combined table can fail a requirement (analysis_requirement) on a policy that the user no
  * longer has in mind. This names such policies, and the option that leaves them out. */
 void sim_tell_earlier_failures(analysis_results *results, const analysis_comparison *c,
