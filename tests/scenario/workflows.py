@@ -2,11 +2,15 @@
 
 C. Outdated runs get a warning and a sentence in the caption, and fail --require unless they were
    named. Current runs get none of these. After a script, its own readers show no outdated run.
-D. A script shows at least the cells that it shows in a fresh results file. The exceptions of
-   docs/reference/experiments.md are counted separately.
+   The options that a failing gate suggests make it pass on the same runs.
+D. A script shows at least the cells that it shows in a fresh results file.
 
-Exits with 1 after a violation. Differences from older programs are only reported. A cell is printed
-as policy/load/nodes/queue/light/margin/edition, without the keys that its policy does not use.
+The exceptions of docs/reference/experiments.md are counted separately. The rules are fixed since
+release 1.4.0, so a difference from that or a later one is a violation, unless it repairs a false
+pass. Differences from earlier programs are only reported.
+
+Exits with 1 after a violation. A cell is printed as policy/load/nodes/queue/light/margin/edition,
+without the keys that its policy does not use.
 SPDX-License-Identifier: GPL-3.0-or-later
 """
 
@@ -21,6 +25,8 @@ from pathlib import Path
 from workflows_author import (CURVES, EDITS, FILE_LOAD, GATE, LOAD, METRIC, RULE, USES, Author,
                               gate_at)
 from workflows_project import Project, program_editions, shared_object_editions
+
+FIRST_FIXED_RELEASE = (1, 4, 0)
 
 
 def last_run_values(step, policy):
@@ -54,7 +60,33 @@ def in_present_network(step, name):
             and command.files["nodes"] == step.files["nodes"]]
 
 
-# ---- the exceptions to D ------------------------------------------------------------------------
+def sweeps_in_parts(commands):
+    """Pairs each sweep in parts with its `collect`."""
+    return zip((command for command in commands if "--parts" in command.options),
+               (command for command in commands if command.name == "collect"))
+
+
+# ---- the exceptions to C and D ------------------------------------------------------------------
+
+def are_earlier_policies(step, reader, shown, outdated):
+    """Single runs and --parameter extend a table that may have policies which the script lacks."""
+    policies = {policy for command in step.script for policy in command.policies}
+    return (shown.warns and policies.isdisjoint(cell.policy for cell in outdated)
+            and (reader == CURVES or step.script[-1].name == "run"))
+
+
+def collection_merges_nothing(step):
+    """If other commands have made all runs of a sweep, a comparison before --collect stays last."""
+    def has_made(command, sweep, policy, load):
+        return (command is not sweep and command.name != "collect" and policy in command.policies
+                and load in loads_of(command) and command.replications >= sweep.replications
+                and all(command.files[key] == sweep.files[key] for key in ["nodes", *USES[policy]]))
+
+    return any(step.script[-2].name == "compare"
+               and all(any(has_made(command, sweep, *place) for command in step.past + step.script)
+                       for place in product(sweep.policies, sweep.loads))
+               for sweep, _ in sweeps_in_parts(step.script))
+
 
 def comparison_returns(step, reader, shown, cell):
     """A comparison that returns to an earlier one stands alone."""
@@ -92,6 +124,8 @@ def exception_for(step, reader, shown, cell, is_program):
         return None
     if comparison_returns(step, reader, shown, cell):
         return "a comparison returns to an earlier one"
+    if collection_merges_nothing(step):
+        return "a collection that merges nothing does not make its sweep the last"
     for sweep in sweeps_that_stay(step, reader, shown):
         if (sweep.replications > step.script[-1].replications
                 and cell.policy not in {each.policy for each in shown.cells}):
@@ -119,6 +153,13 @@ def check_outdated(step, reader, shown):
             yield f"violation of C: --require exits with {shown.code}", outdated
 
 
+def check_way_out(project, reader, shown):
+    if shown.way_out:
+        pinned = project.read(f"{reader} {shown.way_out}")
+        if pinned.code != 0 or pinned.runs != shown.runs:
+            yield f"violation of C: {shown.way_out} does not accept the same runs", pinned
+
+
 def check_verdict(policy, shown):
     if policy is None and shown.code == 0:
         yield "violation of C: --require passes after the policy crashed", shown.cells
@@ -131,8 +172,10 @@ def check_against_fresh(step, reader, shown, fresh, is_program):
     outdated = set(shown.cells) - current_cells(step, reader, shown) - {None}
     if not fresh.cells:
         yield "violation of D: a fresh file shows nothing", fresh
-    if wanted and outdated - set(fresh.cells):
-        yield "violation of C: current runs are not preferred", outdated
+    if wanted and (kept := outdated - set(fresh.cells)):
+        yield ("exception to C: an earlier policy stays in the table, with a warning"
+               if are_earlier_policies(step, reader, shown, kept)
+               else "violation of C: current runs are not preferred"), outdated
     lost = {}
     for cell in sorted(wanted - set(shown.cells)):
         lost.setdefault(exception_for(step, reader, shown, cell, is_program), []).append(cell)
@@ -140,6 +183,16 @@ def check_against_fresh(step, reader, shown, fresh, is_program):
         kind = (f"exception to D: {exception}" if exception
                 else "violation of D: cells of a fresh file are missing")
         yield kind, f"{cells}; shown {set(shown.cells)}"
+
+
+def check_against_fixed(step, shown, older):
+    if (shown.code, shown.cells, shown.warns) == (older.code, older.cells, older.warns):
+        return
+    is_repair = any(sweep.files != collect.files
+                    for sweep, collect in sweeps_in_parts(step.past + step.script))
+    kind = ("intended difference: a sweep that is collected after an edit stays outdated"
+            if is_repair else "violation: the selection differs from a release with fixed rules")
+    yield kind, f"exit {shown.code}, {shown.cells}; was exit {older.code}, {older.cells}"
 
 
 def differences(step, reader, shown, older):
@@ -165,14 +218,18 @@ def readings(steps, programs, rule, folder):
         for reader in step.own + step.others:
             shown = used.read(reader)
             found = list(check_outdated(step, reader, shown))
+            found += check_way_out(used, reader, shown)
             if reader in step.verdicts:
                 found += check_verdict(step.verdicts[reader], shown)
             if reader in step.own:
                 found += check_against_fresh(step, reader, shown, fresh.read(reader),
                                              is_program=used.rule.endswith(".sh"))
             for k, older in enumerate(olders, 1):
-                found += [(f"older {k} {kind}", detail) for kind, detail
-                          in differences(step, reader, shown, older.read(reader))]
+                if older.release >= FIRST_FIXED_RELEASE:
+                    found += check_against_fixed(step, shown, older.read(reader))
+                else:
+                    found += [(f"older {k} {kind}", detail) for kind, detail
+                              in differences(step, reader, shown, older.read(reader))]
             yield n, reader, shown, found
 
 
@@ -195,6 +252,7 @@ def play_seed(seed, given, rule, totals):
         for n, reader, shown, found in readings(steps, programs, rule, folder):
             totals["readings"] += 1
             totals["readings with a warning"] += shown.warns
+            totals["readings with a way out"] += bool(shown.way_out)
             short = re.sub(rf"( -m| --metric)? {METRIC}\S*| -o f.svg| -q| --json", "", reader)
             for kind, detail in found:
                 totals[kind] += 1

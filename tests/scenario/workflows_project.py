@@ -13,6 +13,7 @@ import sqlite3
 import subprocess
 import tempfile
 from contextlib import closing
+from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
@@ -89,6 +90,8 @@ class Shown(NamedTuple):
     cells: list         # the baseline first; None for a mean of unlike runs
     warns: bool
     has_sentence: bool
+    runs: list          # of a gate
+    way_out: str        # the options that a gate suggests for outdated runs
 
 
 class Project:
@@ -102,6 +105,11 @@ class Project:
     def call(self, *words):
         return subprocess.run(words, cwd=self.folder, capture_output=True, text=True,
                               env={**os.environ, "XDG_DATA_HOME": str(self.folder / "data")})
+
+    @cached_property
+    def release(self):
+        version = re.search(r"[\d.]+$", self.call(self.program, "--version").stdout, re.M)[0]
+        return tuple(map(int, version.split(".")))
 
     def write(self, files):
         margin = "margin = {margin} %\n" if files["name"] == "fair" else ""
@@ -147,7 +155,7 @@ class Project:
         done = self.call(self.program, *reader.split())
         assert done.returncode in (0, 1, 2), (reader, done.stderr)
         marks = dict(enumerate(self.cells, FIRST_MARK))
-        cells, caption = [], ""
+        cells, runs, caption = [], [], ""
         if done.returncode == 0 and reader.startswith("plot"):
             data = (self.folder / "f.dat").read_text()
             cells = [marks.get(float(x)) for x in re.findall(r"^\d\S* (\d\S*)", data, re.M)]
@@ -158,8 +166,10 @@ class Project:
             caption = re.search(r"\\caption.*", done.stdout)[0]
         elif done.stdout and "--json" in reader:
             caption = done.stdout
-            cells = [self.runs[run] for pair in json.loads(caption)["pairs"]
-                     for run in pair["run_ids"]]
+            runs = [run for pair in json.loads(caption)["pairs"] for run in pair["run_ids"]]
+            cells = [self.runs[run] for run in runs]
         warns = re.search(r"^warning: .*(outdated|edited)", done.stderr, re.M)
+        way_out = re.search(r"outdated; (.*) accepts them", done.stdout)
         return Shown(done.returncode, cells, bool(warns),
-                     bool(re.search("outdated|edited", caption, re.I)))
+                     bool(re.search("outdated|edited", caption, re.I)), runs,
+                     way_out[1] if way_out else "")
