@@ -110,6 +110,7 @@ bool analysis_may_share_file(const analysis_experiment *a, const analysis_experi
     return a->scenario == b->scenario && (a->file == b->file || !a->file || !b->file);
 }
 
+/* Rule 13: each experiment is compared with the last one that read its scenario file. */
 static void mark_superseded(const GPtrArray *experiments)
 {
     g_autoptr(GPtrArray) last_of_files = g_ptr_array_new();
@@ -121,7 +122,7 @@ static void mark_superseded(const GPtrArray *experiments)
         if (!last && e->source)
             g_ptr_array_add(last_of_files, e);
         e->is_edited = last && e->source && e->source != last->source;
-        e->is_current = !e->is_edited && e->code == newest->code;
+        e->is_superseded = e->is_edited || e->code != newest->code;
     }
 }
 

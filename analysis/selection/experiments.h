@@ -49,7 +49,7 @@ typedef struct analysis_experiment {
     GPtrArray *runs;        /* analysis_experiment_run, in the experiment's order; never empty */
     GPtrArray *first_runs;      /* the first of them for each policy */
     bool is_edited;             /* a later experiment read other values from its scenario file */
-    bool is_current;            /* not edited, and of the last experiment's code version */
+    bool is_superseded;         /* edited, or not of the last experiment's code version */
 } analysis_experiment;
 
 /* The experiments (analysis_experiment) that have a complete run, the oldest first. Runs without a

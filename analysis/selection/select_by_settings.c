@@ -7,7 +7,14 @@
 #include "analysis/results/programs.h"
 #include "analysis/results/recency.h"
 #include "analysis/results/versions.h"
-#include "analysis/selection/select_by_settings_private.h"
+#include "analysis/selection/excluded_runs.h"
+
+typedef struct chooser {
+    analysis_results *r;
+    const analysis_select_options *o;
+    GPtrArray *setups, *runs;   /* elements: setup; candidate. The newest come last. */
+    bool compares;              /* of the chosen set; see analysis_selected_runs */
+} chooser;
 
 /* ---- reading -------------------------------------------------------------------------------- */
 
@@ -373,7 +380,7 @@ analysis_selected_runs *analysis_select_by_settings(analysis_results *r,
     ANALYSIS_EACH(const candidate, x, runs)
         if (!x->why)
             g_array_append_val(choice->run_ids, x->id);
-    choice->left_out = analysis_left_out_text(&c);
+    choice->left_out = analysis_left_out_text(setups, runs);
     return choice;
 }
 
@@ -382,7 +389,7 @@ void analysis_selected_runs_free(analysis_selected_runs *choice)
     if (!choice)
         return;
     g_array_unref(choice->run_ids);
-    g_clear_pointer(&choice->current, g_array_unref);
+    g_clear_pointer(&choice->unedited, g_array_unref);
     g_free(choice->left_out);
     g_free(choice);
 }
@@ -427,6 +434,7 @@ const char *analysis_run_range_hint(analysis_results *r)
     return g_intern_string(hint ? hint : "");
 }
 
+/* Rule 24: the list names exactly the runs to show. */
 GArray *analysis_run_list(analysis_results *r, const char *list, GError **error)
 {
     g_autoptr(GArray) ids = g_array_new(FALSE, FALSE, sizeof(int64_t));

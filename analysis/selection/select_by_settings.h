@@ -39,7 +39,7 @@ typedef struct analysis_selected_runs {
     /* The newest program has complete runs of several policies that belong together, among them all
      * of options->policies. */
     bool compares;
-    GArray *current;            /* the runs that no edit has superseded; NULL if these are all */
+    GArray *unedited;           /* the runs that no edit has superseded; NULL if these are all */
     /* Which runs were not chosen, and why, such as "runs 1-4 (scenario.duration is `30 s`, not
      * `1 h`); run 9 (interrupted)"; or NULL. */
     char *left_out;

@@ -92,8 +92,9 @@ static bool narrow_to_versions(analysis_results *r, GPtrArray *runs, GPtrArray *
     return true;
 }
 
+/* Rule 30: versions of the same network are preferred to those of the same file. */
 void analysis_keep_versions(analysis_results *r, const analysis_select_options *o,
-                            bool prefers_current, GPtrArray *runs)
+                            bool prefers_last, GPtrArray *runs)
 {
     g_autoptr(GPtrArray) labels = g_ptr_array_new();
     ANALYSIS_EACH(const analysis_experiment_run, x, runs)
@@ -109,7 +110,7 @@ void analysis_keep_versions(analysis_results *r, const analysis_select_options *
     g_ptr_array_set_size(runs, (gint)kept);
     const analysis_experiment *last =
         ((const analysis_experiment_run *)runs->pdata[kept - 1])->experiment;
-    if (!prefers_current || !last->source)
+    if (!prefers_last || !last->source)
         return;
     g_autoptr(GPtrArray) of_file = runs_of_same_file(runs, last);
     g_autoptr(GPtrArray) of_network = runs_of_own_network(r, runs, of_file);

@@ -6,10 +6,10 @@
 #include "analysis/selection/select_by_settings.h"
 
 /* Narrows runs (analysis_experiment_run) to those of the policy options->versions, unless it has
- * none. With `prefers_current`, only the versions of the scenario as it was last run remain, if
+ * none. With `prefers_last`, only the versions of the scenario as it was last run remain, if
  * there are two or more. */
 void analysis_keep_versions(analysis_results *results, const analysis_select_options *options,
-                            bool prefers_current, GPtrArray *runs);
+                            bool prefers_last, GPtrArray *runs);
 
 /* Versions are numbered from 1 in the order of their first runs, and called "version 1". The name
  * is interned. */

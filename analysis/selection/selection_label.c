@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "analysis/base/format.h"
-#include "analysis/results/input_paths.h"
 #include "analysis/results/setting.h"
 #include "analysis/results/used_keys.h"
 #include "analysis/results/versions.h"
@@ -14,26 +13,6 @@ static void add_text_once(GPtrArray *texts, const char *interned)
 {
     if (!g_ptr_array_find(texts, interned, NULL))
         g_ptr_array_add(texts, (gpointer)interned);
-}
-
-/* The baseline of the last table comes first. Of repeated runs, the last counts. */
-static void put_selected_runs(analysis_results *r, const analysis_run_set *t,
-                              analysis_selection *out)
-{
-    if (analysis_run_of_policy(t->runs, t->baseline))
-        g_ptr_array_add(out->policies, (gpointer)t->baseline);
-    ANALYSIS_EACH(const analysis_experiment_run, x, t->runs)
-        add_text_once(out->policies, x->at[ANALYSIS_AT_POLICY]);
-    g_autoptr(GArray) all = analysis_ids_of_runs(t->runs);
-    g_autofree char *ids = analysis_ids(all);
-    ANALYSIS_EACH(const char, policy, out->policies) {
-        g_autoptr(sqlite3_stmt) s = analysis_query(r, 0,
-            "SELECT max(run_id) FROM run WHERE run_id IN (%s) AND policy = ?2 GROUP BY scenario,"
-            " config_sha256, code_version, seed, replication, " ANALYSIS_SERIES " ORDER BY 1", ids);
-        sqlite3_bind_text(s, 2, policy, -1, SQLITE_STATIC);
-        while (analysis_row(r, s))
-            g_array_append_val(out->run_ids, (int64_t){sqlite3_column_int64(s, 0)});
-    }
 }
 
 static void put_replacement(analysis_results *r, const analysis_experiment_run *x, GHashTable *out)
@@ -221,7 +200,10 @@ analysis_selection *analysis_selection_new(analysis_results *r, const GPtrArray 
                               .policies = g_ptr_array_new(), .sets = g_ptr_array_new(),
                               .replacements = g_hash_table_new(g_str_hash, g_str_equal),
                               .own_settings = g_hash_table_new(g_str_hash, g_str_equal)};
-    put_selected_runs(r, t, s);
+    if (analysis_run_of_policy(t->runs, t->baseline))
+        g_ptr_array_add(s->policies, (gpointer)t->baseline);
+    ANALYSIS_EACH(const analysis_experiment_run, x, t->runs)
+        add_text_once(s->policies, x->at[ANALYSIS_AT_POLICY]);
     g_autoptr(GPtrArray) shown = experiments_in_table(experiments, t);
     const analysis_experiment *first = shown->pdata[0];
     s->is_one_table = shown->len == 1 && first->name && !analysis_is_command(first, "plan");
@@ -249,14 +231,6 @@ void analysis_selection_free(analysis_selection *s)
     g_hash_table_unref(s->replacements);
     g_hash_table_unref(s->own_settings);
     g_free(s);
-}
-
-void analysis_selection_apply(analysis_results *r, analysis_selection *s)
-{
-    r->selection = s;
-    r->free_selection = analysis_selection_free;
-    analysis_restrict_points(r, analysis_print("instr(%s, char(10) || key || char(10))",
-                                               analysis_sql_text(s->swept)));
 }
 
 void analysis_selection_narrow(analysis_results *r, const GArray *run_ids)

@@ -25,13 +25,10 @@ typedef struct analysis_selection {
     bool is_only;               /* it is complete, and the file has no other experiment */
 } analysis_selection;
 
-/* experiments: all that could have been selected. */
+/* Labels a table, and leaves `run_ids` empty. experiments: all that could have been selected. */
 analysis_selection *analysis_selection_new(analysis_results *results, const GPtrArray *experiments,
                                            const analysis_run_set *table);
 void analysis_selection_free(analysis_selection *selection);
-/* Makes it results->selection, which then owns it. A reused run belongs to several sweeps, so the
- * table sweep_point of this connection is limited to the selection's keys. Call this once. */
-void analysis_selection_apply(analysis_results *results, analysis_selection *selection);
 
 /* Ascending numbers (int64_t) as --experiment and --runs read them, such as "2,5-7"; interned. */
 const char *analysis_number_ranges(const GArray *numbers);

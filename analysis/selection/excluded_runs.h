@@ -1,10 +1,9 @@
-/* Shared by select_by_settings.c and excluded_runs.c.
+/* Says which runs were not chosen, and why. The caller records its reasons in these types.
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #pragma once
 
 #include "analysis/results/differences.h"
-#include "analysis/selection/select_by_settings.h"
 
 /* How a setup differs from a chosen one. All texts are interned. */
 typedef struct difference {
@@ -35,13 +34,6 @@ typedef struct candidate {
     const char *why;
 } candidate;
 
-typedef struct chooser {
-    analysis_results *r;
-    const analysis_select_options *o;
-    GPtrArray *setups, *runs;   /* elements: setup; candidate. The newest come last. */
-    bool compares;              /* of the chosen set; see analysis_selected_runs */
-} chooser;
-
 /* The setup's difference with the id of `like`, or NULL. */
 static inline const difference *find_difference(const setup *s, const difference *like)
 {
@@ -51,5 +43,5 @@ static inline const difference *find_difference(const setup *s, const difference
     return NULL;
 }
 
-/* The text of analysis_selected_runs.left_out. The runs must be sorted by id. */
-char *analysis_left_out_text(const chooser *c);
+/* Such as "run 9 (interrupted)", or NULL; g_free. The runs (candidate) must be sorted by id. */
+char *analysis_left_out_text(const GPtrArray *setups, const GPtrArray *runs);
