@@ -294,6 +294,9 @@ class Cases:
             "projected load": "policy.project-load=on",
             "fair without projection": "policy=fair; " + keys(
                 "policy", "slack=0 %", "project-load=off", "redirect-new=off"),
+            "node counts of fair": joined(
+                "policy=fair; policy.balance-counts-below=30 %; home-agent ha0.join=10 s",
+                f"traffic.schedule=0 s 20 %, {self.at(25)} 20 %, {self.at(26)} 100 %"),
             "distributed chooser": "policy=assign:better-of-two; policy.chooser=each",
             "load reports": "home-agents.ra-min-interval=2 s; policy.queue-tau=3 s",
             "slow load reports": "home-agents.ra-min-interval=3 s; policy.queue-tau=20 s",
