@@ -39,6 +39,7 @@ try() {
         repaired-update) policies=hybrid:safe set=(-s policy.wait-for-update=on) ;;
         alternatives) policies=assign:round-robin,fair ;;
         fair) policies=fair ;;
+        fair-counts) policies=fair set=(-s 'policy.balance-counts-below=30 %') ;;
     esac
     start_trial "$@"
     simulate compare "$3" -o "$folder/$trial.db" -p "static-dhaad,$policies" "${metrics[@]}" --json \
@@ -64,6 +65,7 @@ vary() {
 try_count_branch() {
     local runs=$runs_of_rows
     try fair "$@"
+    try fair-counts "$@"
     start_trial count-branch "$@"
     local safe=("${@:2}" -q -p hybrid:safe -o "$work/$trial.db")
     simulate run "${safe[@]}" -s policy.count-gap=65535

@@ -62,16 +62,18 @@ FROM (SELECT network, a.tried, a.text || ' / ' || b.text AS text
 GROUP BY network ORDER BY min(tried);
 
 .print
-.print 'Loss in percent, with and without the count branch of `hybrid:safe`:'
+.print 'Loss in percent, with and without the count branch of `hybrid:safe`, and under `fair`.'
+.print 'The last column has `balance-counts-below = 30 %`.'
 .print
-.print '| network | load | static DHAAD | queue branch alone | both branches | `fair` |'
-.print '|---|---:|---:|---:|---:|---:|'
-SELECT printf('| %s | %d %% | %s | %s | %s | %s |', network, load,
+.print '| network | load | static DHAAD | queue branch alone | both branches | `fair` | `fair` with node counts |'
+.print '|---|---:|---:|---:|---:|---:|---:|'
+SELECT printf('| %s | %d %% | %s | %s | %s | %s | %s |', network, load,
               max(number) FILTER (WHERE policy = 'static-dhaad'),
               max(number) FILTER (WHERE policy = 'version 1'),
               max(number || mark) FILTER (WHERE policy = 'version 2'),
-              max(number) FILTER (WHERE policy = 'fair:safe'))
-FROM measured WHERE form IN ('fair', 'count-branch') AND metric = 'loss_ratio'
+              max(number) FILTER (WHERE policy = 'fair:safe' AND form = 'fair'),
+              max(number) FILTER (WHERE policy = 'fair:safe' AND form = 'fair-counts'))
+FROM measured WHERE form IN ('fair', 'fair-counts', 'count-branch') AND metric = 'loss_ratio'
 GROUP BY network ORDER BY min(tried);
 
 .separator ' '
