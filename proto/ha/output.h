@@ -32,8 +32,10 @@ typedef struct mip6_intent {
     mip6_addr home;                 /* home address; target of ND; address of other actions */
     mip6_addr peer;                 /* SWITCH, HAS, Redirect: the target; TUNNEL_SET: care-of */
     bool is_signed;                 /* BA, HAS: with an authenticator. RFC 4285 */
-    mip6_addr care_of;              /* BA: of the update; the authenticator covers it */
-    uint64_t stamp;                 /* BA */
+    /* A signed BA needs these two from the Binding Update that it acknowledges. Its authenticator
+     * covers the care-of address, and it repeats the time stamp (RFC 4285 sections 5.1 and 6). */
+    mip6_addr care_of;
+    uint64_t stamp;
 } mip6_intent;
 
 typedef struct mip6_output {

@@ -194,7 +194,7 @@ static void put_costs(const capacity_answer *a, analysis_results *results, GStri
     ANALYSIS_EACH(const capacity_policy, p, a->policies) {
         const capacity_try *t = capacity_limit(a->question, p);
         if ((!p->stated.found && !p->relaxed.found) || t->network->scale > 1)
-            continue;       /* none of these costs scales */
+            continue;       /* A run with a sample of the sessions does not measure these costs. */
         sim_text_table_next_row(table);
         add_copied_cells(table, (const char *const[]){p->name, t->value, NULL});
         sim_point_cells(table, results, t->run_ids, costs);

@@ -92,7 +92,8 @@ static double measured_interval(const sim_throughput *series, guint i, bool mark
     const double interval_s = time_since_poll(series, poll);
     if (n < 2 || (poll > 0 && poll < n))
         return interval_s;
-    /* The gap at an end of the series may have been shortened by an extra poll. */
+    /* This sample's interval lies outside the series, so the nearest gap stands in for it. An extra
+     * poll may have shortened that gap, so it counts as at least a step unless it recurs. */
     return is_run_of_gaps(sim_series_pending(series), n, poll == 0 ? 0 : n - 2)
         ? interval_s : fmax(interval_s, series->step_s);
 }
