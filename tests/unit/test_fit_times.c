@@ -82,3 +82,27 @@ Test(fit_times, a_clock_of_twelve_hours_without_its_halves)
         g_string_append_printf(text, "2026-03-03 %d:00,3600,45e7\n", (hour + 11) % 12 + 1);
     gives(text->str, plain, 2, "all hours are between 1 and 12");
 }
+
+/* Exports of rates have no values at their first time. Only the dates show the column of time. */
+Test(fit_times, a_first_row_without_values)
+{
+    static const char *const blanks[] = {"", ",,", ",\" \",\" \"", ",,\n2026-03-03 07:59,,"};
+    for (size_t i = 0; i < G_N_ELEMENTS(blanks); i++) {
+        g_autoptr(GString) text = g_string_new("(PDH-CSV 4.0),in (Mbit/s),out (Mbit/s)\n");
+        g_string_append_printf(text, "2026-03-03 07:58%s\n", blanks[i]);
+        for (int minute = 0; minute < 120; minute++)
+            g_string_append_printf(text, "2026-03-03 %02d:%02d,%d,%d\n", 8 + minute / 60,
+                                   minute % 60, 29 + minute % 3, 9 + minute % 2 * 2);
+        gives(text->str, plain, 40, NULL);
+    }
+}
+
+Test(fit_times, a_file_without_values)
+{
+    is_refused("", plain, "an empty file");
+    is_refused("\xef\xbb\xbf\r\n,,\r\n", plain, "an empty file");
+    is_refused("time,Mbit/s\n", plain, "only a header");
+    is_refused("sep=;\r\nstart;duration_s;bytes\r\n", plain, "only a header");
+    is_refused("\"(PDH-CSV 4.0) (UTC)(0)\",\"Port 1 in\",\"Port 2 in\"", plain, "only a header");
+    is_refused("1,2,3\n4,5,6\n", plain, "--column");
+}

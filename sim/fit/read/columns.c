@@ -11,8 +11,8 @@
 #include "sim/fit/read/times.h"
 #include "sim/fit/read/titles.h"
 
-/* The header and the first row of data must be within this many rows of the top. */
-enum { HEAD_ROWS = 100 };
+/* The header and the first row of data must be within HEAD_ROWS rows of the top. */
+enum { HEAD_ROWS = 100, FEW_ROWS = 5 };
 
 #define AMOUNT "(total|bytes?|octets|volume|data|traffic)*"
 #define INSTANT "(time|at|date|datetime|timestamp|ts|unix|epoch|utc|local)*"
@@ -361,6 +361,8 @@ static sim_columns *search_header_by_values(const header_search *search, char se
     if (!sim_delimited_restart(search->text, separator, error))
         return NULL;
     for (int i = 0; i < HEAD_ROWS && (row = sim_delimited_next(search->text, error)); i++) {
+        if (row->n == 1 && has_date_time_cell(row))     /* All its values are blank. */
+            continue;
         if (!above)
             above = columns_of_row(search, row, separator, false, false);
         if (recognise_time_by_value(above, row))
@@ -491,6 +493,20 @@ static sim_columns *try_separators(const header_search *search, const char *sepa
     return NULL;
 }
 
+/* Fails if the file has at most FEW_ROWS rows, and no cell that begins with a digit. */
+static bool check_for_values(sim_delimited *text, GError **error)
+{
+    int rows = 0;
+    sim_delimited_restart(text, ',', error);
+    for (const sim_row *row; !*error && (row = sim_delimited_next(text, error)); rows++)
+        for (guint i = 0; i < row->n; i++)
+            if (rows == FEW_ROWS ||
+                g_regex_match_simple("(^|[;|\\t])[ \"]*\\d", row->cells[i], G_REGEX_RAW, 0))
+                return true;
+    return !*error && sim_delimited_fail(text, 0, error, "expected rows of measurements, found %s",
+                                         rows == 0 ? "an empty file" : "only a header");
+}
+
 sim_columns *sim_columns_find(sim_delimited *text, GArray *named, bool is_only_file,
                               GError **error)
 {
@@ -508,7 +524,7 @@ sim_columns *sim_columns_find(sim_delimited *text, GArray *named, bool is_only_f
         return columns;
     if (first_error)
         g_propagate_error(error, g_steal_pointer(&first_error));
-    else
+    else if (check_for_values(text, error))
         sim_delimited_fail(text, 0, error, "neither a title nor a date such as 2026-03-04 20:15 "
                            "shows which column has the time. Name the columns by title or "
                            "number.\n"
