@@ -7,6 +7,8 @@
 
 #include "sim/engine/engine.h"
 
+const char *model_trace_being_read;
+
 /* ---- numbers ----------------------------------------------------------------------- */
 
 const char *model_trace_decimal(const char *text, int decimals, int64_t limit, int64_t *value)
