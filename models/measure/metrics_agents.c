@@ -6,12 +6,12 @@
 
 static const model_metric rows[] = {
     {"load_bps", "load", "bit/s", .per_agent = true, .scaling = MODEL_INVARIANT,
-     .help = "tunnel traffic offered to this agent while it was in service",
+     .help = "tunnel traffic offered to this agent while it was in service or draining",
      .undefined = "it was never in service"},
     {"offered_load", "offered load", "1", .per_agent = true, .scaling = MODEL_INVARIANT,
-     .help = "fraction of the time that this agent would need to forward all tunnel traffic "
-             "offered to it, including the processing time per packet; above 1, it is overloaded. "
-             "With a limit in packets per second, the tighter limit counts",
+     .help = "fraction of its time in service or draining that this agent would need to forward "
+             "all traffic offered to it, including the processing time per packet; above 1, it is "
+             "overloaded. With a limit in packets per second, the tighter limit counts",
      .undefined = "it was never in service, or its capacity is unlimited"},
     {"capacity_bps", "capacity", "bit/s", .per_agent = true, .scaling = MODEL_INVARIANT,
      .help = "bit rate that this agent can forward, not counting the processing time per packet. A "
@@ -37,17 +37,17 @@ static const model_metric rows[] = {
      .help = "maximum queue length of this agent in bytes"},
     {"queue_mean_packets", "mean queue", "packets", .per_agent = true, .better = -1,
      .scaling = MODEL_INVARIANT,
-     .help = "time-averaged queue length of this agent",
+     .help = "time-averaged queue length of this agent; time in which it was down counts as empty",
      .undefined = "the run ended within the warm-up"},
     {"mn_mean", "mean mobile nodes", "1", .per_agent = true, .scaling = MODEL_TIMES_SCALE,
-     .help = "time-averaged number of mobile nodes that this agent served. A node counts only at "
-             "the agent that receives its traffic, even if a previous agent still has a binding "
-             "for it. A run with `scale` omits this metric if the policy reassigns nodes",
+     .help = "number of mobile nodes with a binding at this agent, averaged over the time in which "
+             "the agent was up. A node with several bindings counts only at the agent that "
+             "receives its traffic. A node that gave up its home address counts until its binding "
+             "expires, whereas the figure `nodes` omits it. A run with `scale` omits this metric "
+             "if the policy reassigns nodes",
      .undefined = "it was never in service"},
     {"mn_max", "peak mobile nodes", "1", .per_agent = true,
-     .help = "maximum number of mobile nodes that this agent served at one time. A node counts "
-             "only at the agent that receives its traffic, even if a previous agent still has a "
-             "binding for it",
+     .help = "maximum number of mobile nodes with a binding at this agent, counted as for mn_mean",
      .undefined = "it was never in service"},
     {"tunnelled_packets", "packets tunnelled", "packets", .per_agent = true,
      .scaling = MODEL_INVARIANT,
