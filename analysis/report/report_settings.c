@@ -86,10 +86,9 @@ static GPtrArray *policies_with(const analysis_page *page, const char *key)
     return policies;
 }
 
-/* Files are named without their directory, which means nothing to a reader. */
 static const char *shown_value(const char *value)
 {
-    return *value == '/' ? strrchr(value, '/') + 1 : *value ? value : "(not set)";
+    return *value ? value : "(not set)";
 }
 
 static void put_meaning(analysis_page *page, const char *key, const char *value)

@@ -51,6 +51,27 @@ void analysis_name_inputs(analysis_results *r)
     show_input_names(r, "sweep_point", "1");
 }
 
+/* A file whose given path is unknown keeps only its own name. Files of these runs that would share
+ * a name go to numbered directories. A policy's file needs a slash to differ from a policy. */
+void analysis_show_given_paths(analysis_results *r, const char *ids)
+{
+    analysis_execute(r,
+        "INSERT INTO input_alias SELECT DISTINCT key, sha256, value, 0, value FROM run_input"
+        " CROSS JOIN run_param USING (run_id, key) WHERE key = 'policy.name';"
+        "WITH file AS (SELECT key, name AS old, given, max(p.request_id),"
+        "  substr(name, length(rtrim(name, replace(name, '/', ''))) + 1) AS base,"
+        "  sum(sha256 IN (SELECT sha256 FROM run_input WHERE run_id IN (%s))) > 0 AS used"
+        "  FROM input_alias LEFT JOIN experiment_path p USING (path) GROUP BY name),"
+        " renamed AS (SELECT old, iif(count(*) OVER same > 1,"
+        "  row_number() OVER (same ORDER BY old) || '/' || base,"
+        "  ifnull(given, iif(key = 'policy.name', './', '') || base)) AS new FROM file"
+        "  WINDOW same AS (PARTITION BY used, replace('/' || ifnull(given, base), '/./', '/')))"
+        " UPDATE input_alias SET name = new FROM renamed WHERE name = old", ids);
+    show_input_names(r, "run_param", "1");
+    if (!analysis_any(r, "SELECT 1 FROM temp.sqlite_schema WHERE name = 'sweep_point'"))
+        show_input_names(r, "sweep_point", "1");
+}
+
 char *analysis_input_name(analysis_results *r, const char *key, const char *value)
 {
     char *name = !value ? NULL : analysis_text(r,

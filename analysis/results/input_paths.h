@@ -11,6 +11,9 @@
 void analysis_name_inputs(analysis_results *results);
 /* Makes sweep_point show only the rows that meet an SQL condition. */
 void analysis_restrict_points(analysis_results *results, const char *condition);
+/* Renames the files in input_alias and in the views to their paths as they were given. Select the
+ * runs first; `ids` lists them ("1, 2"). */
+void analysis_show_given_paths(analysis_results *results, const char *ids);
 /* The name of what was last read from the path `value`, or else `value`, which may be NULL.
  * g_free. */
 char *analysis_input_name(analysis_results *results, const char *key, const char *value);

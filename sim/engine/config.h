@@ -141,6 +141,7 @@ typedef struct sim_section {
     /* File and line that give each key: first keys of the group, then those of the variant. */
     const char **files;     /* NULL: a default */
     int *lines;             /* 0: a default, or given by the option in `files` */
+    const char **texts;     /* each value as it was written; NULL: a default */
     bool *changed;          /* does the value differ from the key's default? */
     const char *file;       /* file with the group's header; NULL: none */
     int line;
