@@ -39,7 +39,7 @@ static const char *known_branch_words(const char *branch)
     static const char *const words[][2] = {
         {"queue-light", "it was busy, and another agent was lightly loaded"},
         {"queue-top", "it was among the busiest agents, and none was lightly loaded"},
-        {"count-top", "it was among the agents with the most nodes"},
+        {"count-top", "it had more nodes than other agents, or than its share"},
         {"first-bu", "its policy chose another agent"},
         {"threshold", "it was above the policy's threshold"},
         {"in-turn", "agents are chosen round-robin"},
