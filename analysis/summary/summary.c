@@ -15,6 +15,7 @@
 #include "analysis/load/samples.h"
 #include "analysis/results/open.h"
 #include "analysis/results/scale_label.h"
+#include "analysis/selection/selection_label.h"
 #include "analysis/table/cell.h"
 
 enum {
@@ -651,6 +652,7 @@ static void summarise_text(analysis_results *r, const GPtrArray *all, const anal
     analysis_runs **columns = (analysis_runs **)groups->pdata;
     g_autofree char *ids = join_ids(columns, groups->len);
     put_summary_title(r, style, ids, columns[0]->scenario, out);
+    g_string_append(out, analysis_variant_sentences(r, ids, "", "\n"));
     put_deviation(groups, style, out);
     analysis_legend legend = {0};
     table whole = {.results = r, .style = style, .columns = columns, .n = groups->len, .ids = ids,

@@ -11,7 +11,7 @@
      "Run the quick suite, which takes seconds and covers every built-in policy. Its baselines " \
      "are in the subdirectory `quick`.", NULL}, \
     SIM_POLICIES_ENTRY(&(o)->policies, "With --quick: only these policies, each NAME or ./FILE " \
-                       "(a shared object or a program), optionally with :PROFILE"), \
+                       "(a shared object or a program), optionally with :PROFILE or :VARIANT"), \
     {"baseline", 'b', 0, G_OPTION_ARG_FILENAME, &(o)->baseline, \
      "Directory of regression baselines (default: results/baselines; with --full: " \
      "results/baselines/full)", \

@@ -68,12 +68,13 @@ bool sim_section_given(const sim_section *section, const char *key)
  * ". */
 static GString *section_place_of(const sim_section *s, const char *key)
 {
-    const char *file = s->file;
+    const char *file = s->file, *word = s->group->name;
     int line = s->line;
     if (key && sim_section_given(s, key)) {
         size_t at = section_index_of(s, key);
         file = s->files[at];
         line = s->lines[at];
+        word = s->headers && s->headers[at] ? s->headers[at] : word;
     }
     GString *text = g_string_new(NULL);
     bool included = s->top && file && line > 0 && strcmp(file, s->top) != 0;
@@ -83,7 +84,7 @@ static GString *section_place_of(const sim_section *s, const char *key)
         g_string_append_printf(text, "%s:%d: ", file, line);
     else if (file)
         g_string_append_printf(text, "%s: ", file);
-    g_string_append_printf(text, "[%s%s%s]", s->group->name, *s->name ? " " : "", s->name);
+    g_string_append_printf(text, "[%s%s%s]", word, *s->name ? " " : "", s->name);
     if (key)
         g_string_append_printf(text, " %s", key);
     if (included)

@@ -142,6 +142,7 @@ typedef struct sim_section {
     const char **files;     /* NULL: a default */
     int *lines;             /* 0: a default, or given by the option in `files` */
     const char **texts;     /* each value as it was written; NULL: a default */
+    const char **headers;   /* "policy NAME" for a key of a policy variant; otherwise NULL */
     bool *changed;          /* does the value differ from the key's default? */
     const char *file;       /* file with the group's header; NULL: none */
     int line;
@@ -149,10 +150,18 @@ typedef struct sim_section {
     size_t n_more;          /* in a group's first instance: number of further ones */
 } sim_section;
 
+/* A section [policy NAME], in a list in the order of the files. */
+typedef struct sim_policy_variant {
+    const char *name;
+    const char **keys;          /* those of its section; ends with NULL */
+    const struct sim_policy_variant *next;
+} sim_policy_variant;
+
 typedef struct sim_config {
     const char *file;       /* path of the scenario's file */
     sim_section *sections;  /* in the order of groups; a `named` group may have none */
     size_t n_sections;
+    const sim_policy_variant *policy_variants, *policy_variant;     /* all; the chosen, or NULL */
 } sim_config;
 
 /* A group's instance without a name. May return NULL for a `named` group. */

@@ -18,8 +18,9 @@ const char *sim_hint_key(const sim_request *request, const sim_section *section,
 /* For a key that only another variant of the section has. */
 const char *sim_hint_foreign_key(const sim_section *section, const char *key);
 /* For a model or policy that does not exist: its name, without a profile that is not at fault, and
- * the hint. by_option: --policy names it. */
-const char *sim_hint_variant(const sim_group *group, const char *wanted, bool by_option);
+ * the hint. by_option: --policy names it. defined: the policy variants to offer, or NULL. */
+const char *sim_hint_variant(const sim_group *group, const char *wanted, bool by_option,
+                             const sim_policy_variant *defined);
 /* For a value that cannot be read: its correction, or else what the key means; may be "". */
 const char *sim_hint_value(const sim_request *request, const sim_section *section,
                            const sim_key *key, const char *value);

@@ -242,13 +242,13 @@ static gint by_precedence(gconstpointer a, gconstpointer b)
                  : (int)g_hash_table_size(y->sections) - (int)g_hash_table_size(x->sections);
 }
 
-/* A policy from a file may have a key of its own that is called `remove`. */
-static bool is_remove_key(const sim_merger *m, const char *word, const sim_given *given)
+/* In [policy], a policy from a file may have a key of its own that is called `remove`. */
+static bool is_remove_key(const sim_merger *m, const sim_given_group *in, const sim_given *given)
 {
     if (strcmp(given->key, SIM_REMOVE_KEY) != 0)
         return false;
-    const sim_group *group = sim_scenario_group(m->request->groups, m->request->n_groups, word);
-    return !group || !group->loads;
+    const sim_group *group = sim_scenario_group(m->request->groups, m->request->n_groups, in->word);
+    return !group || !group->loads || *in->name;
 }
 
 /* The value of a `remove` key. Returns NULL, or an error (g_free). */
@@ -270,7 +270,7 @@ static const sim_selection *removal_of(sim_merger *m, const sim_given_group *sec
         const sim_selection *selection = selections->pdata[i];
         const GArray *keys = selection->statement->keys;
         for (guint k = 0; k < keys->len; k++) {
-            if (!is_remove_key(m, section->word, &g_array_index(keys, sim_given, k)))
+            if (!is_remove_key(m, section, &g_array_index(keys, sim_given, k)))
                 continue;
             bool removed = removes;
             last = &g_array_index(keys, sim_given, k);
@@ -319,7 +319,7 @@ static bool merge_section(sim_merger *m, sim_given_group *section, GPtrArray *se
             sim_given given = g_array_index(statement->keys, sim_given, k);
             given.precedence = selection->precedence;
             given.by = selection;
-            if (!is_remove_key(m, section->word, &given))
+            if (!is_remove_key(m, section, &given))
                 sim_merger_give(m, section, &given);
         }
     }
