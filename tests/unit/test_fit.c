@@ -270,7 +270,7 @@ Test(fit, series_that_are_polled_in_turn_are_not_averaged_silently)
 Test(fit, all_columns_that_name_series_are_proposed_at_once)
 {
     is_refused("time,switch,port,errors,bytes\n1772496000,1,1,0,5\n1772496000,1,2,7,6\n"
-               "1772496000,2,1,3,7\n", plain, "add --column name=switch --column name=port.");
+               "1772496000,2,1,3,7\n", plain, "add --column name=port --column name=switch.");
     is_refused("time,users,cell,bytes\n1772496000,1,6A,5\n1772496000,2,7B2,6\n", plain,
                "add --column name=cell.");
 }
