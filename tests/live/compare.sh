@@ -14,7 +14,7 @@ LOG=$work
 cd "$work" || exit 3
 . "$TOP/tests/live/lib.sh"
 . "$TOP/tests/live/story.sh"
-trap 'town_end; rm -rf "$work"' EXIT
+at_end 'town_end; rm -rf "$work"'
 reason=$(can_have_towns) || { echo "make live-compare: $reason"; exit 3; }
 
 # delays SECONDS UNTIL: of the pings answered that were sent in so many seconds before, in ms.
@@ -52,7 +52,6 @@ for way in yield deregister register; do
     mkdir "$LOG" && cd "$LOG" || exit 3
     play $way || exit 1
     town_end
-    PIDS=()
     collect measured $way >>"$work/values"
     for seed in {1..10}; do
         mkdir "$work/$way-$seed" && cd "$work/$way-$seed" || exit 3

@@ -12,7 +12,7 @@ LOG=$(mktemp -d)
 cd "$LOG" || exit 3
 . "$TOP/tests/live/lib.sh"
 . "$TOP/tests/live/story.sh"
-trap 'town_end; rm -rf "$LOG"' EXIT
+at_end 'town_end; rm -rf "$LOG"'
 reason=$(can_have_towns) || { echo "make live: $reason"; exit 3; }
 
 echo 'Testbed: 3 home agents, 2 access networks, 4 mobile nodes, 1 correspondent'

@@ -1,6 +1,6 @@
 # For the tests: daemons in a town, and questions to them.
 . "$TOP/tests/live/town.sh"
-trap town_end EXIT
+at_end town_end
 
 # skip REASON: end a test that has checked nothing. skip_rest REASON: end one that has passed so far.
 skip() { echo "$*"; exit 77; }

@@ -14,7 +14,7 @@ renice -n -10 $$ >/dev/null 2>&1
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-reason=$(TOWN=mip6-$$ bash -c '. "$TOP/tests/live/town.sh"; can_have_towns') ||
+reason=$(TOWN=mip6-$$ bash -c '. "$TOP/tests/live/town.sh"; at_end town_end; can_have_towns') ||
     { echo "skipped: no towns: $reason"; exit 0; }
 
 one() {

@@ -7,7 +7,9 @@ say() { printf '%3d s  %s\n' $((SECONDS - begin)) "$*"; }
 # at SECONDS: wait until then, counted from the beginning of the applications.
 at() {
     sleep "$(awk -v at="$((begun + $1 * 1000000))" -v now="${EPOCHREALTIME/./}" \
-        'BEGIN {print (at > now ? (at - now) / 1e6 : 0)}')"
+        'BEGIN {print (at > now ? (at - now) / 1e6 : 0)}')" &
+    PIDS+=("$!")
+    wait "$!"       # Unlike a command in the foreground, this does not delay the trap of a signal.
 }
 
 # event WHO TEXT: its silence is looked for from now on.

@@ -116,14 +116,27 @@ radvd_conf() {
     done
 }
 
+services_have_ended() { ! kill -0 "${PIDS[@]}"; }
+
 town_end() {
     local pid name
     # The second signal ends an agent that waits for its nodes, the third wakes up what a test has suspended.
     for pid in "${PIDS[@]}"; do kill "$pid" 2>/dev/null && kill -INT "$pid" && kill -CONT "$pid" || true; done 2>/dev/null
-    for pid in "${PIDS[@]}"; do wait "$pid" 2>/dev/null || true; done
+    until_true 5 services_have_ended >/dev/null || true
     for name in $(ip netns list | awk -v t="$TOWN-" 'index($1, t) == 1 {print $1}'); do
-        # What services have started, such as an ssh session.
+        # These are services that hang, and what services have started, such as an ssh session.
         for pid in $(ip netns pids "$name"); do kill -KILL "$pid" 2>/dev/null || true; done
         ip netns del "$name"
+    done
+    PIDS=()
+}
+
+# at_end COMMAND: runs it when the script ends or is stopped. Further signals are ignored meanwhile, also by the programs
+# that it starts, because `timeout` and `make` each pass a signal on. A stopped script then dies of its signal.
+at_end() {
+    local signal signals='HUP INT QUIT PIPE TERM'
+    trap "trap '' $signals; $1" EXIT
+    for signal in $signals; do
+        trap "trap '' $signals; $1; trap - EXIT $signal; kill -$signal $BASHPID; exit 1" "$signal"
     done
 }
