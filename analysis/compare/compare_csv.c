@@ -7,7 +7,7 @@
 
 #define COLUMNS "policy,metric,unit,replications,mean,ci_low,ci_high,censored," \
                 "difference,difference_ci_low,difference_ci_high,p_holm,verdict,not_counted," \
-                "policy_settings,scenario,experiments,set\n"
+                "policy_settings,scenario,experiments,set"
 
 /* These three append a comma and a field, which is empty for NULL or NAN. */
 static void put_csv_words(GString *out, const char *text)
@@ -83,6 +83,8 @@ static void put_csv_comparison(const analysis_comparison *c, const char *point, 
             put_csv_difference(c, m, policy, out);
             put_csv_words(out, c->replacements ? c->replacements[policy] : NULL);
             put_csv_origin(c, out);
+            for (guint k = 0; !*point && k < c->point_values->len; k++)
+                put_csv_words(out, c->point_values->pdata[k]);
             g_string_append_c(out, '\n');
         }
 }
@@ -90,6 +92,9 @@ static void put_csv_comparison(const analysis_comparison *c, const char *point, 
 void analysis_compare_csv(const analysis_comparison *c, GString *out)
 {
     g_string_append(out, COLUMNS);
+    ANALYSIS_EACH(const char, key, c->point_keys)
+        put_csv_words(out, key);
+    g_string_append_c(out, '\n');
     put_csv_comparison(c, "", out);
 }
 
@@ -99,7 +104,7 @@ void analysis_points_csv(const GPtrArray *points, const char *const *keys, GStri
         analysis_csv_text(out, *key);
         g_string_append_c(out, ',');
     }
-    g_string_append(out, COLUMNS);
+    g_string_append(out, COLUMNS "\n");
     ANALYSIS_EACH(const analysis_point, point, points) {
         g_autoptr(GString) fields = g_string_new(NULL);
         for (const char *const *key = keys; *key; key++) {

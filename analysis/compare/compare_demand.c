@@ -76,7 +76,8 @@ const char *analysis_compare_demand(const analysis_comparison *c, analysis_resul
         g_string_printf(text, "offered load %s at the agents in service",
                         policy_range_text(&load, ANALYSIS_SHARE));
     else if (!as_load && !isnan(traffic.most))
-        g_string_printf(text, "offered traffic %s", policy_range_text(&traffic, ANALYSIS_RATE));
+        g_string_printf(text, "offered traffic %s at the agents",
+                        policy_range_text(&traffic, ANALYSIS_RATE));
     if (has_capacity)
         g_string_append_printf(text, "%stotal capacity %s", text->len > 0 ? ", " : "",
                                policy_range_text(&capacity, ANALYSIS_RATE));
