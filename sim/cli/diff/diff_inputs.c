@@ -47,7 +47,7 @@ int sim_diff_fail_without_build(const sim_inputs *in)
         fputs(commands->str, stderr);
         return SIM_EXIT_BAD;
     }
-    g_autofree char *make = sim_make_command("previous", NULL);
+    g_autofree char *make = sim_make_earlier_command();
     return sim_cli_fail(SIM_EXIT_BAD, "diff: %s is a scenario, and there is no previous build to "
                         "compare with: name one with --with BINARY%s%s", in->rest[0],
                         make ? ", or build the commit before the change: " : "", make ? make : "");
