@@ -9,6 +9,7 @@
 #include "analysis/base/nohup.h"
 #include "sim/cli/diff/diff_private.h"
 #include "sim/common/progress.h"
+#include "sim/common/stale.h"
 
 /* Returns -1 if the program cannot start. input: file for its standard input, or NULL. errors:
  * file for its messages, or for the reason. */
@@ -41,6 +42,7 @@ static char *first_line(const char *path)
 void sim_diff_run_both(const char *folder, char **const argv[2], const char *input, int codes[2],
                        char *words[2])
 {
+    sim_stale_warn();
     enum { EVERY_US = 5000 };
     pid_t pids[2];
     g_autofree char *a = g_build_filename(folder, "a-errors", NULL);

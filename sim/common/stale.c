@@ -1,6 +1,6 @@
 /* See stale.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "sim/regress/stale.h"
+#include "sim/common/stale.h"
 
 #include <glob.h>
 #include <math.h>
@@ -84,14 +84,35 @@ static bool sources_match_program(const GPtrArray *sources, const char *checkout
     return strcmp(g_checksum_get_string(hash), sim_code_version) == 0;
 }
 
+/* A cheap test that spares most commands the hash. It uses the time of the last status change,
+ * which even a restored backup renews. That of a directory shows a removed source. */
+static bool untouched_since_hashed(const GPtrArray *sources, const char *checkout)
+{
+    g_autofree char *header = g_strconcat(checkout, "build/gen/version.h", NULL), *text = NULL;
+    struct stat hashed, file, folder;
+    if (stat(header, &hashed) != 0)
+        return false;
+    ANALYSIS_EACH(const char, path, sources) {
+        g_autofree char *parent = g_path_get_dirname(path);
+        if (stat(path, &file) != 0 || stat(parent, &folder) != 0 ||
+            MAX(file.st_ctime, folder.st_ctime) >= MIN(hashed.st_mtime, hashed.st_ctime))
+            return false;
+    }
+    return g_file_get_contents(header, &text, NULL, NULL) && strstr(text, sim_code_version);
+}
+
+bool sim_stale_check_is_due;
+
 void sim_stale_warn(void)
 {
     g_autofree char *program = g_file_read_link("/proc/self/exe", NULL);
-    g_autofree char *checkout = checkout_of_program(program);
+    g_autofree char *checkout = sim_stale_check_is_due ? checkout_of_program(program) : NULL;
+    sim_stale_check_is_due = false;
     if (!checkout)
         return;
     g_autoptr(GPtrArray) sources = simulation_sources(checkout);
-    if (sources->len == 0 || sources_match_program(sources, checkout))
+    if (sources->len == 0 || untouched_since_hashed(sources, checkout) ||
+        sources_match_program(sources, checkout))
         return;
     /* A restored backup differs from what was built, although it is older than the program. */
     const char *newer = newer_source(sources, program);
