@@ -31,7 +31,7 @@ static sim_section sections[] = {
     {.group = &traffic, .name = "", .variant = &variant, .files = files, .lines = lines,
      .file = "x.ini", .line = 5},
 };
-static const sim_config config = {"x.ini", sections, 3};
+static const sim_config config = {.file = "x.ini", .sections = sections, .n_sections = 3};
 
 Test(engine_config, sections_are_found)
 {
