@@ -47,6 +47,19 @@ void sim_policy_variants_check(const sim_inputs *inputs, const sim_config *confi
     }
 }
 
+/* Do the plans agree in the keys that the first leaves to its profile? */
+static bool has_same_defaults(const sim_plan *plan, const sim_plan *other)
+{
+    const sim_section *s = sim_config_section(plan->config, "policy");
+    for (size_t i = s->group->n_keys; i < sim_section_n_keys(s); i++) {
+        const char *key = analysis_print("policy.%s", sim_section_key(s, i)->name);
+        if (!s->files[i] && !g_str_equal(key, "policy.rule") &&
+            g_strcmp0(sim_plan_param(plan, key), sim_plan_param(other, key)) != 0)
+            return false;
+    }
+    return true;
+}
+
 static void note_policy_variant(const GPtrArray *plans, const sim_plan *plan, GPtrArray *notes)
 {
     const char *profile = sim_plan_param(plan, "policy.profile"), *base = NULL;
@@ -59,7 +72,7 @@ static void note_policy_variant(const GPtrArray *plans, const sim_plan *plan, GP
             analysis_notes_add(notes, "equal-policies",
                                analysis_print("%s and %s", other->policy, plan->policy), NAN, NULL);
         base = is_base ? other->policy : base;
-        is_meant |= is_base && g_str_equal(profile, sim_plan_param(other, "policy.profile"));
+        is_meant |= is_base && has_same_defaults(plan, other);
     }
     if (base && !is_meant)
         analysis_notes_add(notes, "variant-profile", plan->policy, NAN, NULL)->detail =
