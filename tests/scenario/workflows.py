@@ -188,11 +188,8 @@ def check_against_fresh(step, reader, shown, fresh, is_program):
 def check_against_fixed(step, shown, older):
     if (shown.code, shown.cells, shown.warns) == (older.code, older.cells, older.warns):
         return
-    is_repair = any(sweep.files != collect.files
-                    for sweep, collect in sweeps_in_parts(step.past + step.script))
-    kind = ("intended difference: a sweep that is collected after an edit stays outdated"
-            if is_repair else "violation: the selection differs from a release with fixed rules")
-    yield kind, f"exit {shown.code}, {shown.cells}; was exit {older.code}, {older.cells}"
+    yield ("violation: the selection differs from a release with fixed rules",
+           f"exit {shown.code}, {shown.cells}; was exit {older.code}, {older.cells}")
 
 
 def differences(step, reader, shown, older):
