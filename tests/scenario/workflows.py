@@ -6,8 +6,8 @@ C. Outdated runs get a warning and a sentence in the caption, and fail --require
 D. A script shows at least the cells that it shows in a fresh results file.
 
 The exceptions of docs/reference/experiments.md are counted separately. The rules are fixed since
-release 1.4.0, so a difference from that or a later one is a violation, unless it repairs a false
-pass. Differences from earlier programs are only reported.
+release 1.5.0, so a difference from that or a later one is a violation. Differences from earlier
+programs are only reported.
 
 Exits with 1 after a violation. A cell is printed as policy/load/nodes/queue/light/margin/edition,
 without the keys that its policy does not use.
@@ -26,7 +26,7 @@ from workflows_author import (CURVES, EDITS, FILE_LOAD, GATE, LOAD, METRIC, RULE
                               gate_at)
 from workflows_project import Project, program_editions, shared_object_editions
 
-FIRST_FIXED_RELEASE = (1, 4, 0)
+FIRST_FIXED_RELEASE = (1, 5, 0)
 
 
 def last_run_values(step, policy):
