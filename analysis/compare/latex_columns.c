@@ -19,6 +19,11 @@ static size_t columns_width(const analysis_comparison *c, guint from, guint to)
     return width;
 }
 
+bool analysis_latex_splits_policies(const analysis_comparison *c)
+{
+    return c->n_policies > 2 && columns_width(c, 1, c->n_policies) > SMALL_PAGE_ROOM;
+}
+
 static void put_latex_tabular(const latex_table *t, GString *out)
 {
     const analysis_comparison *c = t->c;
@@ -55,12 +60,13 @@ static void put_latex_float(const latex_table *t, guint part, GString *out)
  * unless they fill a float by themselves. */
 static guint end_of_float(latex_row *const *rows, guint n, guint first)
 {
-    if (n - first <= LATEX_MOST_ROWS)
+    enum { MOST_ROWS = 22 };    /* what fits a page */
+    if (n - first <= MOST_ROWS)
         return n;
-    guint end = first + LATEX_MOST_ROWS;
+    guint end = first + MOST_ROWS;
     while (end > first && rows[end]->is_indented)
         end--;
-    return end > first ? end : first + LATEX_MOST_ROWS;
+    return end > first ? end : first + MOST_ROWS;
 }
 
 /* Write the rows as one float, or as several if the policies do not fit across a page. */

@@ -24,6 +24,7 @@ typedef struct latex_cell {
 
 typedef struct latex_row {
     GString *label;
+    const char *heading;        /* the label in full, for a transposed table; interned */
     bool is_indented;           /* it belongs to the row above */
     GArray *cells;              /* latex_cell by policy; empty in a heading */
 } latex_row;
@@ -46,6 +47,8 @@ typedef struct latex_table {
 void analysis_latex_text(GString *out, const char *text);
 /* The comments that precede the first float of a table: its origin and its notes. */
 void analysis_latex_comments(const latex_table *t, GString *out);
+/* Appends the sentence of the caption on a policy's analysis_hidden_settings, if it has any. */
+void analysis_latex_settings(const analysis_comparison *c, guint policy, GString *out);
 
 /* How a float is set on the page. */
 typedef struct latex_float {
@@ -61,7 +64,7 @@ void analysis_latex_float(const latex_table *t, latex_float form, const char *ta
 
 /* ---- layouts -------------------------------------------------------------------------------- */
 
-enum { LATEX_MOST_ROWS = 22 };  /* what fits a page */
-
 /* Writes the table with a column for each policy. */
 void analysis_latex_columns(const latex_table *t, GString *out);
+/* Writes it with a row for each policy. The table must be that of a single comparison. */
+void analysis_latex_transposed(const latex_table *t, GString *out);
