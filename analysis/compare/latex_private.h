@@ -6,6 +6,7 @@
 
 #define BETTER "$\\bullet$"
 #define WORSE "$\\circ$"
+#define DIFFERENT "$\\neq$"
 #define WITHHELD "$\\dagger$"
 #define UNDECIDED "$^{?}$"
 #define FULL "$^{\\mathrm{F}}$"
@@ -14,7 +15,7 @@
 /* What a cell has that the caption must explain. */
 typedef enum latex_mark {
     HAS_INTERVAL = 1 << 0, HAS_UNDECIDED = 1 << 1, HAS_BOUND = 1 << 2, HAS_FULL = 1 << 3,
-    HAS_GAPS = 1 << 4, HAS_NO_VALUE = 1 << 5, HAS_WITHHELD = 1 << 6
+    HAS_GAPS = 1 << 4, HAS_NO_VALUE = 1 << 5, HAS_WITHHELD = 1 << 6, HAS_DIFFERENT = 1 << 7
 } latex_mark;
 
 typedef struct latex_cell {
