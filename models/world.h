@@ -23,8 +23,6 @@ typedef struct model_world model_world;
 model_world *model_world_new(const sim_config *config, uint64_t seed, uint32_t replication,
                              sim_sink *sink, GError **error);
 void model_world_free(model_world *world);
-/* Do the agents of the latest world take most of the memory? Only a fatal error reads this. */
-extern bool model_agents_fill_memory;
 
 sim_engine *model_world_engine(model_world *world);
 int64_t model_world_end_ns(const model_world *world);
