@@ -161,7 +161,8 @@ typedef struct sim_config {
     const char *file;       /* path of the scenario's file */
     sim_section *sections;  /* in the order of groups; a `named` group may have none */
     size_t n_sections;
-    const sim_policy_variant *policy_variants, *policy_variant;     /* all; the chosen, or NULL */
+    const sim_policy_variant *policy_variants;  /* the list of all that the files define */
+    const sim_policy_variant *policy_variant;   /* the one that `name` of [policy] chose, or NULL */
 } sim_config;
 
 /* A group's instance without a name. May return NULL for a `named` group. */
