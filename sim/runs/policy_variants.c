@@ -8,30 +8,27 @@
 #include "sim/runs/batch.h"
 #include "sim/scenario/policy_variant.h"
 
-/* As --policy names it. */
+/* "fair:prefill" or "/path/mine.py:keen", as --policy names a variant. Interned. */
 static const char *choice_of_variant(const sim_variant *policy, const sim_policy_variant *v)
 {
     const char *name = policy->file ? policy->file : analysis_label_parse(policy->name).policy;
     return analysis_print("%s:%s", name, v->name);
 }
 
-char **sim_policy_variants_append(const sim_config *config, char **policies, bool quiet)
+char **sim_policy_variants_choices(const sim_config *config, bool quiet)
 {
     const sim_section *s = sim_config_section(config, "policy");
+    g_autoptr(GStrvBuilder) choices = g_strv_builder_new();
     for (const sim_policy_variant *v = config->policy_variants; v; v = v->next) {
-        const sim_variant *owner = sim_policy_variant_owner(v, s->group, s->variant);
         if (v == config->policy_variant)
             continue;
-        if (owner == s->variant) {
-            const guint n = g_strv_length(policies);
-            policies = g_renew(char *, policies, n + 2);
-            policies[n] = g_strdup(choice_of_variant(owner, v));
-            policies[n + 1] = NULL;
-        } else if (!quiet) {
+        const sim_variant *owner = sim_policy_variant_owner(v, s->group, s->variant);
+        if (owner == s->variant)
+            g_strv_builder_add(choices, choice_of_variant(owner, v));
+        else if (!quiet)
             sim_cli_tell_note("unused-variant", choice_of_variant(owner, v), NAN);
-        }
     }
-    return policies;
+    return g_strv_builder_end(choices);
 }
 
 void sim_policy_variants_check(const sim_inputs *inputs, const sim_config *config,
@@ -53,30 +50,54 @@ static bool has_same_defaults(const sim_plan *plan, const sim_plan *other)
     const sim_section *s = sim_config_section(plan->config, "policy");
     for (size_t i = s->group->n_keys; i < sim_section_n_keys(s); i++) {
         const char *key = analysis_print("policy.%s", sim_section_key(s, i)->name);
-        if (!s->files[i] && !g_str_equal(key, "policy.rule") &&
+        const bool is_from_profile = !s->files[i] && !g_str_equal(key, "policy.rule");
+        if (is_from_profile &&
             g_strcmp0(sim_plan_param(plan, key), sim_plan_param(other, key)) != 0)
             return false;
     }
     return true;
 }
 
-static void note_policy_variant(const GPtrArray *plans, const sim_plan *plan, GPtrArray *notes)
+/* Is `other` of the same policy as the variant's plan, but without any variant? */
+static bool is_base_of_variant(const sim_plan *other, const sim_plan *variant)
 {
-    const char *profile = sim_plan_param(plan, "policy.profile"), *base = NULL;
-    bool is_meant = g_strv_contains(plan->config->policy_variant->keys, "profile");
+    return !other->config->policy_variant &&
+           analysis_is_same_algorithm(other->policy, variant->policy);
+}
+
+/* Warns if a variant has the same configuration as another plan. */
+static void note_equal_policies(const GPtrArray *plans, const sim_plan *variant, GPtrArray *notes)
+{
     ANALYSIS_EACH(const sim_plan, other, plans) {
-        const bool is_base = !other->config->policy_variant &&
-                             analysis_is_same_algorithm(other->policy, plan->policy);
-        if (g_str_equal(other->hash, plan->hash) &&
-            (is_base || strcmp(other->policy, plan->policy) < 0))
+        /* Of two equal variants, only the later in the alphabet reports the pair. */
+        const bool reports_pair = is_base_of_variant(other, variant) ||
+                                  strcmp(other->policy, variant->policy) < 0;
+        if (reports_pair && g_str_equal(other->hash, variant->hash))
             analysis_notes_add(notes, "equal-policies",
-                               analysis_print("%s and %s", other->policy, plan->policy), NAN, NULL);
-        base = is_base ? other->policy : base;
-        is_meant |= is_base && has_same_defaults(plan, other);
+                               analysis_print("%s and %s", other->policy, variant->policy), NAN,
+                               NULL);
     }
-    if (base && !is_meant)
-        analysis_notes_add(notes, "variant-profile", plan->policy, NAN, NULL)->detail =
-            analysis_print("%s, unlike %s", profile, base);
+}
+
+/* Warns if a variant runs beside its policy, but has inherited a profile with other defaults. The
+ * comparison would then show more than the effect of the variant's keys. */
+static void note_other_profile(const GPtrArray *plans, const sim_plan *variant, GPtrArray *notes)
+{
+    if (g_strv_contains(variant->config->policy_variant->keys, "profile"))
+        return;     /* The user has chosen that difference. */
+    const sim_plan *base = NULL;
+    ANALYSIS_EACH(const sim_plan, other, plans) {
+        if (!is_base_of_variant(other, variant))
+            continue;
+        if (has_same_defaults(variant, other))
+            return;
+        base = other;
+    }
+    if (!base)
+        return;
+    analysis_note *note = analysis_notes_add(notes, "variant-profile", variant->policy, NAN, NULL);
+    note->detail = analysis_print("%s, unlike %s", sim_plan_param(variant, "policy.profile"),
+                                  base->policy);
 }
 
 void sim_policy_variants_note(const GPtrArray *plans, GPtrArray *notes)
@@ -87,6 +108,8 @@ void sim_policy_variants_note(const GPtrArray *plans, GPtrArray *notes)
         if (g_hash_table_add(labels, plan->policy))
             g_ptr_array_add(at_first_point, plan);
     ANALYSIS_EACH(const sim_plan, plan, at_first_point)
-        if (plan->config->policy_variant)
-            note_policy_variant(at_first_point, plan, notes);
+        if (plan->config->policy_variant) {
+            note_equal_policies(at_first_point, plan, notes);
+            note_other_profile(at_first_point, plan, notes);
+        }
 }
