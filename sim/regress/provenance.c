@@ -18,13 +18,25 @@ static bool affects_runs(const char *path, const char *value)
     return !g_str_has_prefix(path, "live.") && !g_strv_contains(others, path) && *value != '/';
 }
 
-static const char *policy_settings_of(const sim_plan *plan)
+static bool is_given_policy_key(const sim_plan *plan, const char *name)
+{
+    const sim_section *policy = sim_config_section(plan->config, "policy");
+    for (size_t i = 0; i < sim_section_n_keys(policy); i++)
+        if (strcmp(sim_section_key(policy, i)->name, name) == 0)
+            return policy->files[i] != NULL;
+    return false;
+}
+
+static const char *policy_settings_of(const sim_plan *plan, bool with_defaults)
 {
     g_autoptr(GString) settings = g_string_new(NULL);
-    for (char **p = (char **)plan->params->pdata; *p; p += 2)
-        if (g_str_has_prefix(p[0], OF_POLICY) && affects_runs(p[0], p[1]))
-            g_string_append_printf(settings, "%s%s=%s", settings->len ? "; " : "",
-                                   p[0] + strlen(OF_POLICY), p[1]);
+    for (char **p = (char **)plan->params->pdata; *p; p += 2) {
+        if (!g_str_has_prefix(p[0], OF_POLICY) || !affects_runs(p[0], p[1]))
+            continue;
+        const char *name = p[0] + strlen(OF_POLICY);
+        if (with_defaults || is_given_policy_key(plan, name))
+            g_string_append_printf(settings, "%s%s=%s", settings->len ? "; " : "", name, p[1]);
+    }
     return g_intern_string(settings->str);
 }
 
@@ -96,7 +108,8 @@ bool sim_provenance_note(const sim_plan *plan, analysis_baseline_policy *to, GEr
     for (size_t i = 0; i < plan->config->n_sections; i++)
         if (!add_section_inputs(&plan->config->sections[i], given, files, error))
             return false;
-    to->settings = policy_settings_of(plan);
+    to->settings = policy_settings_of(plan, true);
+    to->given_settings = policy_settings_of(plan, false);
     to->scenario_sha256 = hash_of_lines(given);
     to->files_sha256 = files->len > 0 ? hash_of_lines(files) : "";
     to->given_sha256 = former_hash_of(plan);
