@@ -1,0 +1,114 @@
+/* A column of remarks does not change the fit, and a column of names is not taken for remarks.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "tests/unit/fit_cases.h"
+
+enum { DAY_S = 86400, POLL_S = 300 };
+
+/* Appends a row with a time, some texts, and a rate close to `mbps`. */
+static void add_poll(GString *file, int seconds, const char *texts, double mbps)
+{
+    g_string_append_printf(file, "%d,%s,%.3f\n", FIT_MIDNIGHT + seconds, texts,
+                           mbps * (1 + 0.01 * sin((double)seconds * seconds)));
+}
+
+Test(fit_remarks, a_status_is_no_name)
+{
+    g_autoptr(GString) file = g_string_new("Time,Status,Mbit/s\n");
+    for (int t = 0; t < DAY_S; t += POLL_S)
+        add_poll(file, t, t % (13 * POLL_S) ? "ok" : "slow", 6);
+    gives(file->str, plain, 6, NULL);
+    /* An option that refers to one of the texts makes them names. */
+    gives(file->str, (sim_fit_request){COLUMNS(ROLE(IGNORED, "slow"))}, 6, "");
+}
+
+Test(fit_remarks, texts_that_never_recur_are_no_names)
+{
+    g_autoptr(GString) file = g_string_new("Time,Log,Mbit/s\n");
+    for (int t = 0; t < DAY_S; t += POLL_S) {
+        g_autofree char *remark = g_strdup_printf("poll %d ok", t / POLL_S);
+        add_poll(file, t, remark, 6);
+    }
+    gives(file->str, plain, 6, NULL);
+}
+
+Test(fit_remarks, remarks_that_differ_at_every_poll_are_no_names)
+{
+    static const char *const remarks[] = {"ok", "slow", "retry"};
+    g_autoptr(GRand) random = g_rand_new_with_seed(2);
+    g_autoptr(GString) file = g_string_new("Time,Remark,Router,Mbit/s\n");
+    for (int t = 0; t < DAY_S; t += POLL_S) {
+        const int first = g_rand_int_range(random, 0, 3);
+        const int second = (first + g_rand_int_range(random, 1, 3)) % 3;
+        g_autofree char *north = g_strconcat(remarks[first], ",north", NULL);
+        g_autofree char *south = g_strconcat(remarks[second], ",south", NULL);
+        add_poll(file, t, north, 2);
+        add_poll(file, t, south, 4);
+    }
+    gives(file->str, plain, 6, NULL);
+}
+
+Test(fit_remarks, an_ignored_status_does_not_hide_the_names)
+{
+    g_autoptr(GString) file = g_string_new("Time,Status,Sensor,Traffic (Mbit/s)\n");
+    for (int row = 0; row < 2 * DAY_S / POLL_S; row++) {
+        g_autofree char *texts = g_strdup_printf("%s,wan%d", row % 23 == 7 ? "Warning" : "Up",
+                                                 row % 2);
+        add_poll(file, row / 2 * POLL_S + row % 2 * 100, texts, 30);
+    }
+    gives(file->str, plain, 60, "");
+}
+
+Test(fit_remarks, even_turns_are_ambiguous)
+{
+    g_autoptr(GString) file = g_string_new("Time,Mbit/s,Polling Agent\n");
+    for (int t = 0; t < DAY_S; t += POLL_S)
+        g_string_append_printf(file, "%d,%.2f,p%d\n", FIT_MIDNIGHT + t, noisy(0, t),
+                               t / POLL_S % 2);
+    gives(file->str, plain, 200, "ignore=Polling Agent");
+    gives(file->str, (sim_fit_request){COLUMNS(ROLE(IGNORED, "Polling Agent"))}, 100, NULL);
+    gives(file->str, (sim_fit_request){COLUMNS(ROLE(NAME, "Polling Agent"))}, 200, NULL);
+}
+
+Test(fit_remarks, a_standby_link_without_traffic_keeps_its_name)
+{
+    for (int lag_s = 0; lag_s <= 2; lag_s += 2) {
+        g_autoptr(GString) file = g_string_new("Time,Link,Mbit/s\n");
+        for (int t = 0; t < DAY_S; t += POLL_S) {
+            const bool is_swapped = t >= 10 * 3600 && t < 12 * 3600;
+            add_poll(file, t, "fibre", is_swapped ? 0 : 60);
+            add_poll(file, t + lag_s, "lte", is_swapped ? 60 : 0);
+        }
+        gives(file->str, plain, 60, "");
+    }
+}
+
+/* Once the second link has appeared, the first is polled less often. */
+static void fits_late_link(int appears_s, int later_step_s)
+{
+    g_autoptr(GString) file = g_string_new("Time,Link,Mbit/s\n");
+    for (int t = 0; t < DAY_S; t += t < appears_s ? 60 : later_step_s) {
+        add_poll(file, t, "north", 20);
+        if (t >= appears_s)
+            add_poll(file, t + 60, "south", 40);
+    }
+    gives(file->str, plain, 60, "");
+}
+
+Test(fit_remarks, a_link_that_appears_late_keeps_its_name)
+{
+    fits_late_link(18 * 3600, 120);
+    fits_late_link(12 * 3600, 300);
+}
+
+Test(fit_remarks, the_counter_of_a_new_router_does_not_continue_the_old_one)
+{
+    enum { REPLACED = 144 };
+    g_autoptr(GString) file = g_string_new("Time,ifHCInOctets,Router\n");
+    for (int poll = 0; poll < DAY_S / POLL_S; poll++) {
+        const double octets = poll < REPLACED ? 1e9 + 3e8 * poll : 2.5e11 + 6e8 * (poll - REPLACED);
+        g_string_append_printf(file, "%d,%.0f,%s\n", FIT_MIDNIGHT + poll * POLL_S,
+                               octets + 1e5 * sin(poll), poll < REPLACED ? "old" : "new");
+    }
+    gives(file->str, plain, 16, "");
+}
