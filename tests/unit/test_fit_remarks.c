@@ -70,6 +70,16 @@ Test(fit_remarks, even_turns_are_ambiguous)
     gives(file->str, (sim_fit_request){COLUMNS(ROLE(NAME, "Polling Agent"))}, 200, NULL);
 }
 
+Test(fit_remarks, links_that_are_polled_round_robin_keep_their_names_under_any_title)
+{
+    static const char *const links[] = {"north", "south", "east"};
+    g_autoptr(GString) file = g_string_new("Time,Comment,Mbit/s\n");
+    for (int row = 0; row < 3 * DAY_S / POLL_S; row++)
+        if (row % 29 != 11)
+            add_poll(file, row * POLL_S / 3, links[row % 3], 2 << row % 3);
+    gives(file->str, plain, 14, "ignore=Comment");
+}
+
 Test(fit_remarks, a_standby_link_without_traffic_keeps_its_name)
 {
     for (int lag_s = 0; lag_s <= 2; lag_s += 2) {
