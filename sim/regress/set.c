@@ -56,6 +56,14 @@ static sim_regress_item *regress_item_new(const sim_regress_choice *choice, cons
     return item;
 }
 
+const sim_regress_item *sim_regress_item_named(const GPtrArray *items, const char *name)
+{
+    ANALYSIS_EACH(const sim_regress_item, item, items)
+        if (strcmp(item->name, name) == 0)
+            return item;
+    g_assert_not_reached();
+}
+
 const sim_regress_case *sim_regress_case_of(const sim_regress_item *item, const char *label)
 {
     ANALYSIS_EACH(const sim_regress_case, c, item->cases)
