@@ -172,8 +172,11 @@ class Cases:
             "unmodified nodes": joined(
                 "policy=fair", SKEW,
                 keys("nodes x", "count=20", "unmodified=50 %", "knows-switch=50 %"),
-                keys(mn, "unmodified=30 %", "knows-switch=70 %", "knows-redirect=80 %",
+                keys(mn, "unmodified=30 %", "knows-switch=70 %", "knows-redirect=50 %",
                      "on-dad-failure=return")),
+            "nodes without the draft": joined(
+                "policy=fair", SKEW,
+                keys(mn, "unmodified=30 %", "unmodified-lacks=draft", "knows-redirect=80 %")),
             "route optimisation": joined(
                 f"{mn}.route-optimise=100 %", "traffic.load=100 %",
                 keys("correspondents", "route-optimise=50 %", "count=4")),
