@@ -47,6 +47,12 @@ double model_measure_worst_overload(const model_measure *m)
     return m->worst_overload;
 }
 
+double model_measure_mean_nodes(const model_measure *m, uint32_t agent)
+{
+    const agent_track *a = &m->agents[agent];
+    return a->up_seconds > 0 ? (double)a->mn_sum / (double)a->up_seconds : 0;
+}
+
 static void extend_period(const model_measure *m, uint32_t agent, int64_t second,
                           sim_row_overload *period)
 {

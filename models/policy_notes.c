@@ -1,0 +1,218 @@
+/* Notes on nodes, agents and settings that keep a policy from spreading nodes by its rule.
+ * SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include <math.h>
+#include <string.h>
+
+#include "models/config/config_nodes.h"
+#include "models/config/config_sites.h"
+#include "models/config/config_system.h"
+#include "models/config/demand.h"
+#include "models/config/server.h"
+#include "models/hosts/ha_host.h"
+#include "models/hosts/mn_host.h"
+#include "models/measure/overload.h"
+#include "models/world_parts.h"
+
+/* The fraction by which an agent may exceed its share of the nodes without a note. */
+#define TOLERATED_EXCESS 0.1
+
+/* Does the policy have this key, with this choice as its value? */
+static bool has_policy_choice(const model_settings *s, const char *name, const char *value)
+{
+    const sim_variant *policy = s->policy->variant;
+    const sim_key *key = sim_key_find(policy->keys, policy->n_keys, name);
+    if (!key || !key->choices)
+        return false;
+    int64_t choice;
+    memcpy(&choice, (const char *)s->policy->variant_data + key->offset, sizeof choice);
+    return strcmp(key->choices[choice], value) == 0;
+}
+
+/* With `placement = cells`, successive sessions get successive cells. A rule that gives them
+ * successive agents then pairs certain cells with certain agents. */
+static bool has_cycles_in_phase(const model_settings *s)
+{
+    return s->sites && model_settings_by_cell(s) && s->mobile_nodes->session_ns != 0 &&
+           has_policy_choice(s, "rule", "round-robin");
+}
+
+/* ---- the measured spread of nodes ------------------------------------------------------------ */
+
+/* Sums over a group of agents. */
+typedef struct agent_group {
+    uint32_t n;
+    double nodes;               /* the mean after the warm-up */
+    double capacity_bps;        /* INFINITY if an agent is unlimited */
+    int64_t highest_preference;
+} agent_group;
+
+static void add_to_group(agent_group *group, const model_world *w, uint32_t agent)
+{
+    const model_home_agent_config *own = &w->run.settings->agents[agent].own;
+    const double bps = (double)model_settings_server(w->run.settings, own).capacity_bps;
+    group->n++;
+    group->nodes += model_measure_mean_nodes(w->measure, agent);
+    group->capacity_bps += bps > 0 ? bps : INFINITY;
+    group->highest_preference = MAX(group->highest_preference, own->preference);
+}
+
+/* The group's nodes, as a multiple of its share by capacity. If a capacity is unlimited, all agents
+ * count as equal. */
+static double multiple_of_share(const agent_group *group, const agent_group *all)
+{
+    const double share = isfinite(all->capacity_bps) ? group->capacity_bps / all->capacity_bps
+                                                     : (double)group->n / all->n;
+    return group->nodes / (share * all->nodes);
+}
+
+typedef struct node_spread {
+    agent_group all, legacy, balancing;
+    agent_group chooser;        /* the balancing agent with the lowest address that has nodes */
+} node_spread;
+
+/* Is the agent in service while nodes register? Otherwise no initial assignment could use it. */
+static bool can_get_new_nodes(const model_world *w, uint32_t agent)
+{
+    const model_settings *s = w->run.settings;
+    const bool nodes_arrive = s->mobile_nodes->session_ns > 0 || s->mobile_nodes->crowd > 0;
+    return nodes_arrive ? !s->agents[agent].own.down
+                        : model_agent_in_service(&s->agents[agent], w->run.start_ns);
+}
+
+static node_spread measured_spread(const model_world *w)
+{
+    const model_settings *s = w->run.settings;
+    node_spread spread = {0};
+    const model_ha_host *chooser = NULL;
+    for (uint32_t i = 0; i < s->n_agents; i++) {
+        if (!can_get_new_nodes(w, i))
+            continue;
+        const bool is_legacy = s->agents[i].own.legacy;
+        add_to_group(&spread.all, w, i);
+        add_to_group(is_legacy ? &spread.legacy : &spread.balancing, w, i);
+        if (is_legacy || model_measure_mean_nodes(w->measure, i) == 0)
+            continue;
+        const model_ha_host *host = &w->places.agents[i];
+        if (!chooser || memcmp(model_ha_host_address(host), model_ha_host_address(chooser),
+                               sizeof(mip6_addr)) < 0)
+            chooser = host;
+    }
+    if (chooser)
+        add_to_group(&spread.chooser, w, chooser->index);
+    return spread;
+}
+
+/* ---- unmodified nodes and legacy agents ------------------------------------------------------ */
+
+/* A legacy agent that the scenario gives a lower preference is meant to be a reserve. */
+static bool wastes_legacy_agents(const model_world *w, const node_spread *spread)
+{
+    static const double UNDERUSED = 0.5;
+    if (spread->legacy.n == 0 ||
+        spread->legacy.highest_preference < spread->balancing.highest_preference ||
+        multiple_of_share(&spread->legacy, &spread->all) >= UNDERUSED)
+        return false;
+    return multiple_of_share(&spread->balancing, &spread->all) > 1 + TOLERATED_EXCESS ||
+           model_measure_worst_overload(w->measure) > 0;
+}
+
+/* A rule that counts sessions makes up for a few nodes that follow no redirect, and a large chooser
+ * has the capacity for them. A rule that chooses by distance loses its purpose in either case. */
+static bool chooser_keeps_many_nodes(const model_world *w, const node_spread *spread,
+                                     uint32_t n_choices)
+{
+    const model_settings *s = w->run.settings;
+    double kept = 0;
+    for (uint32_t i = 0; i < w->places.n_nodes; i++)
+        kept += !w->places.nodes[i].follows_redirect;
+    const double excess_under_round_robin = kept / w->places.n_nodes * (n_choices - 1);
+    const bool is_by_distance = has_policy_choice(s, "rule", "nearest") ||
+                                has_policy_choice(s, "rule", "nearest-with-room");
+    return excess_under_round_robin > TOLERATED_EXCESS &&
+           (is_by_distance ||
+            multiple_of_share(&spread->chooser, &spread->all) > 1 + TOLERATED_EXCESS);
+}
+
+/* A policy that raises preferences draws all first registrations to the agents that run it. Load
+ * reports in option 8 displace the preferences. */
+static void raised_preference_note(const model_world *w, GArray *notes)
+{
+    const model_settings *s = w->run.settings;
+    if (!s->policy_class->policy->preference || has_policy_choice(s, "chooser", "each") ||
+        (s->policy_class->policy->advertises_load &&
+         w->run.tuning.load_option == MIP6_LOAD_OPTION_8))
+        return;
+    const node_spread spread = measured_spread(w);
+    const uint32_t n_choices = s->system->kind == MODEL_SYSTEM_ACTIVE_STANDBY
+        ? (uint32_t)s->system->groups : spread.all.n;
+    if (n_choices < 2 || spread.chooser.n == 0)
+        return;
+    const bool has_one_chooser = has_policy_choice(s, "chooser", "one");
+    const bool wastes_agents = wastes_legacy_agents(w, &spread);
+    if (has_one_chooser && wastes_agents)
+        sim_notes_add(notes, "single-chooser", "legacy agents stay unused", NAN);
+    else if (has_one_chooser && chooser_keeps_many_nodes(w, &spread, n_choices))
+        sim_notes_add(notes, "single-chooser", "nodes that follow no redirect share one agent",
+                      NAN);
+    else if (wastes_agents)
+        sim_notes_add(notes, "outranked-legacy", NULL, NAN);
+}
+
+/* ---- advertised capacities ------------------------------------------------------------------- */
+
+/* Load reports have 32 bits for the capacity in kbit/s. */
+static bool has_clipped_capacity(const model_world *w)
+{
+    const model_settings *s = w->run.settings;
+    bool is_used = s->policy_class->policy->advertises_load &&
+                   (w->run.tuning.advertise_capacity ||
+                    w->run.tuning.queue_signal == MIP6_SIGNAL_RATE);
+    for (uint32_t i = 0; is_used && i < s->n_agents; i++)
+        if (model_settings_server(s, &s->agents[i].own).capacity_bps / 1000 > UINT32_MAX)
+            return true;
+    return false;
+}
+
+/* The other policies take agents of unknown capacity as equal. */
+static bool policy_needs_capacities(const model_settings *s)
+{
+    const char *name = s->policy_class->policy->name;
+    if (strcmp(name, "fair") == 0 || strcmp(name, "near") == 0)
+        return s->n_agents > 1;
+    const int64_t first_bps = model_settings_server(s, &s->agents[0].own).capacity_bps;
+    bool are_unequal = false;
+    for (uint32_t i = 1; i < s->n_agents; i++)
+        are_unequal |= model_settings_server(s, &s->agents[i].own).capacity_bps != first_bps;
+    return are_unequal && has_policy_choice(s, "rule", "weighted");
+}
+
+/* These policies divide the nodes by capacity. Those that compare loads see the processing time. */
+static bool policy_weighs_nodes(const model_settings *s)
+{
+    static const char *const names[] = {"acceptable-number", "redirect", "two-choices", NULL};
+    return g_strv_contains(names, s->policy_class->policy->name) ||
+           has_policy_choice(s, "rule", "weighted") ||
+           has_policy_choice(s, "rule", "least-sessions");
+}
+
+static void overstated_capacity_note(const model_world *w, GArray *notes)
+{
+    if (!w->run.tuning.advertise_capacity || !policy_weighs_nodes(w->run.settings))
+        return;
+    const double excess = model_settings_overstated_share(w->run.settings);
+    if (excess > TOLERATED_EXCESS)
+        sim_notes_add(notes, "overstated-capacity", NULL, excess);
+}
+
+void model_policy_notes(const model_world *w, GArray *notes)
+{
+    if (has_clipped_capacity(w))
+        sim_notes_add(notes, "clipped-capacity", NULL, NAN);
+    if (has_cycles_in_phase(w->run.settings))
+        sim_notes_add(notes, "round-robin-in-phase", NULL, NAN);
+    raised_preference_note(w, notes);
+    if (!w->run.tuning.advertise_capacity && policy_needs_capacities(w->run.settings))
+        sim_notes_add(notes, "unknown-capacities", NULL, NAN);
+    overstated_capacity_note(w, notes);
+}
