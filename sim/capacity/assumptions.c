@@ -294,7 +294,7 @@ GPtrArray *capacity_assumptions(const GPtrArray *years, analysis_results *result
         g_ptr_array_add(lines, g_strdup("All sessions were simulated, with a steady start."));
     add_agent_assumptions(last, lines);
     g_ptr_array_add(lines, traffic_assumption(q, low, high));
-    if (high->network->crowd > 0)
+    if (high->network->has_crowd_traffic)
         g_ptr_array_add(lines, g_strdup("The traffic of the flash crowd comes on top of that."));
     if (q->failures > 0 || q->by_site)
         g_ptr_array_add(lines, failure_assumption(q, p, high));

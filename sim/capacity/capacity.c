@@ -166,6 +166,21 @@ static bool check_trace_size(const capacity_question *q, const capacity_try *las
                           last->value, nodes);
 }
 
+static bool check_load_metrics(const capacity_question *q, const capacity_try *t, GPtrArray *errors)
+{
+    ANALYSIS_EACH(const analysis_requirement, r, q->requirements) {
+        const bool lacks_value =
+            (g_str_has_prefix(r->metric, "peak_load") && !t->network->has_peak_load) ||
+            (strcmp(r->metric, "mean_load") == 0 && !t->network->has_mean_load);
+        if (lacks_value && (!r->policy || analysis_is_policy(t->plan->policy, r->policy)))
+            return refuse_request(errors, "--require: %s has no value under %s, where downlink "
+                                  "packets load other agents than that of their node. Require "
+                                  "busiest_load instead, as in 'busiest_load<90 %%'", r->metric,
+                                  t->plan->policy);
+    }
+    return true;
+}
+
 /* Configures the first and the last value under each policy, and checks what came of it. */
 static bool check_ends(capacity_study *s, GPtrArray *errors)
 {
@@ -178,6 +193,8 @@ static bool check_ends(capacity_study *s, GPtrArray *errors)
             return false;
         capacity_try *t = g_ptr_array_steal_index(tries, 0);
         g_ptr_array_add(ends, t);
+        if (!check_load_metrics(&s->question, t, errors))
+            return false;
         if (i % 2)
             g_ptr_array_add(s->labels, g_strdup(t->plan->policy));
         g_ptr_array_add(s->ends, g_steal_pointer(&t->plan));

@@ -44,7 +44,9 @@ typedef struct capacity_network {
     bool herds;                 /* the policy may send a burst of sessions to one agent */
     bool has_sessions;          /* nodes arrive and leave at random */
     bool has_downloads;         /* some traffic is elastic */
+    bool has_crowd_traffic;     /* there is a flash crowd, and it sends */
     bool has_failures;          /* agents fail during the run */
+    bool has_peak_load, has_mean_load;      /* see model_settings_has_peak_load */
     double final_rate;          /* packet rate at the end, over its mean after the warm-up */
     double started_s;           /* time by which the initial nodes have started */
     double warm_up_s, end_s;    /* the period that metrics cover */
