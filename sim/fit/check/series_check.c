@@ -128,6 +128,9 @@ static void doubt_odd_values(const sim_throughputs *all)
                                              ? volumes_resemble_counter(series)
                                              : rates_resemble_counter(series, all_rise)))
             sim_series_doubt(series, SIM_DOUBT_ONLY_RISES);
+        /* A few such leaps are spikes, which highest_bps omits. */
+        if (series->rebound_bps > 0 && series->highest_bps >= series->rebound_bps)
+            sim_series_doubt(series, SIM_DOUBT_COUNTER_REBOUNDS);
     }
 }
 

@@ -150,6 +150,17 @@ static void add_counter_interval(GArray *rates, sim_sample rate, double seconds,
     }
 }
 
+/* Does this sample end a fall to below half, after which the counter continues from its earlier
+ * value? After a true reset, it would continue from the low value. */
+static bool counter_resumes_after(const sim_sample *s, guint at)
+{
+    const double next = s[at + 1].value;
+    guint earlier = at;
+    while (earlier > 0 && s[earlier].value < next / 2)
+        earlier--;
+    return earlier < at && s[at].value < s[earlier].value / 2 && next >= s[earlier].value;
+}
+
 /* Each difference is given the time at which its interval begins. A reset leaves a gap. */
 static void differentiate_counter(sim_throughput *series)
 {
@@ -162,6 +173,9 @@ static void differentiate_counter(sim_throughput *series)
         double bytes = s[i + 1].value - s[i].value;
         bytes += wraps && bytes < -0x1p31 ? 0x1p32 : 0;
         const sim_sample rate = {s[i].time_s, 8 * bytes / seconds, s[i + 1].line, 0};
+        if (counter_resumes_after(s, i) &&
+            (series->rebound_bps == 0 || rate.value < series->rebound_bps))
+            series->rebound_bps = rate.value;
         /* Over missed polls, a counter of 32 bits may have wrapped several times. */
         if (bytes >= 0 && (!wraps || seconds <= 1.5 * series->step_s + 1))
             add_counter_interval(rates, rate, seconds, sim_samples_step_near(series, i));

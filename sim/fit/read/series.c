@@ -118,6 +118,7 @@ static void scale_series(sim_throughput *series, double factor)
     series->lowest_bps *= factor;
     series->highest_bps *= factor;
     series->level_bps *= factor;
+    series->rebound_bps *= factor;
 }
 
 static void set_samples(sim_throughput *series, const sim_throughput *from)

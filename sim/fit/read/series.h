@@ -65,6 +65,7 @@ typedef enum sim_doubt {
     SIM_DOUBT_STATED_RATE_UNUSED,
     SIM_DOUBT_UNIT_OF_SESSIONS,
     SIM_DOUBT_SHORT_COUNTER,
+    SIM_DOUBT_COUNTER_REBOUNDS,
     SIM_DOUBT_ONLY_RISES,
     SIM_DOUBT_WRAPPED,
     SIM_DOUBT_IRREGULAR,
@@ -108,6 +109,7 @@ typedef struct sim_throughput {
     double intervals_s;         /* the sum of the times for which its samples stand */
     double start_evidence;      /* positive if its volumes bear the start of their intervals */
     double lowest_bps, highest_bps, level_bps;  /* of all samples but spikes; level: their mean */
+    double rebound_bps;         /* the lowest rate at which a fallen counter resumed; or 0 */
     bool is_negative, is_counter, is_irregular;
     bool is_binned;             /* Its events are so dense that they are summed by the second. */
     double bin_s, bin_bytes;    /* the last of these bins, which the next block may continue */
