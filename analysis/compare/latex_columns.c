@@ -14,7 +14,7 @@ static size_t columns_width(const analysis_comparison *c, guint from, guint to)
 {
     enum { VALUE = 6, INTERVAL = 15, GAP = 3 };
     size_t value = c->pairs->len >= analysis_fewest_runs(c->level) ? INTERVAL : VALUE, width = 0;
-    for (guint p = 0; p < to; p = p ? p + 1 : from)
+    for (guint p = 0; p < to; p = next_shown_policy(p, from))
         width += MAX(strlen(analysis_policy_label(c, p)), value) + GAP;
     return width;
 }
@@ -28,19 +28,19 @@ static void put_latex_tabular(const latex_table *t, GString *out)
 {
     const analysis_comparison *c = t->c;
     g_string_append(out, "  \\begin{tabular}{l");
-    for (guint p = 0; p < t->to; p = p ? p + 1 : t->from)
+    for (guint p = 0; p < t->to; p = next_shown_policy(p, t->from))
         g_string_append_c(out, 'r');
     g_string_append_printf(out, "}\n    \\toprule\n    %.1s", t->corner);
     out->str[out->len - 1] = g_ascii_toupper(out->str[out->len - 1]);
     analysis_latex_text(out, t->corner + (*t->corner != '\0'));
-    for (guint p = 0; p < t->to; p = p ? p + 1 : t->from) {
+    for (guint p = 0; p < t->to; p = next_shown_policy(p, t->from)) {
         g_string_append(out, " & ");
         analysis_latex_text(out, analysis_policy_label(c, p));
     }
     g_string_append(out, " \\\\\n    \\midrule\n");
     ANALYSIS_EACH(const latex_row, row, t->rows) {
         g_string_append_printf(out, "    %s%s", row->is_indented ? "\\quad " : "", row->label->str);
-        for (guint p = 0; p < MIN(t->to, row->cells->len); p = p ? p + 1 : t->from)
+        for (guint p = 0; p < MIN(t->to, row->cells->len); p = next_shown_policy(p, t->from))
             g_string_append_printf(out, " & %s", g_array_index(row->cells, latex_cell, p).text);
         g_string_append(out, " \\\\\n");
     }

@@ -42,10 +42,20 @@ typedef struct latex_table {
     guint from, to;                 /* a float has the baseline and policies from..to-1 */
 } latex_table;
 
+/* A float shows the baseline, which is policy 0, and then the policies that begin at `from`. */
+static inline guint next_shown_policy(guint policy, guint from)
+{
+    return policy == 0 ? from : policy + 1;
+}
+
+/* ---- latex_text.c --------------------------------------------------------------------------- */
+
+/* Append text with LaTeX's special characters escaped. Words in backquotes become \texttt, and
+ * Greek letters become mathematical symbols. */
+void analysis_latex_text(GString *out, const char *text);
+
 /* ---- latex_float.c -------------------------------------------------------------------------- */
 
-/* Append text with LaTeX's special characters escaped. Words in backquotes become \texttt. */
-void analysis_latex_text(GString *out, const char *text);
 /* The comments that precede the first float of a table: its origin and its notes. */
 void analysis_latex_comments(const latex_table *t, GString *out);
 /* Appends the sentence of the caption on a policy's analysis_hidden_settings, if it has any. */

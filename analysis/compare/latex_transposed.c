@@ -102,7 +102,7 @@ static double caption_lines_of(const analysis_comparison *c, guint policy)
 static guint tabulars_per_float(const analysis_comparison *c, guint from, guint to)
 {
     double room = PAGE_LINES, tabular = HEADING_LINES;
-    for (guint p = 0; p < to; p = p ? p + 1 : from) {
+    for (guint p = 0; p < to; p = next_shown_policy(p, from)) {
         room -= caption_lines_of(c, p);
         tabular += policy_cell_of(c, p).lines;
     }
@@ -158,7 +158,7 @@ static void put_transposed_tabular(const latex_table *t, const GPtrArray *metric
         g_string_append_printf(out, " & \\parbox[b]{%.1fem}{\\raggedleft\\strut %s}",
                                metric_width_em(metric), metric->heading);
     g_string_append(out, " \\\\\n    \\midrule\n");
-    for (guint p = 0; p < t->to; p = p ? p + 1 : t->from) {
+    for (guint p = 0; p < t->to; p = next_shown_policy(p, t->from)) {
         g_string_append_printf(out, "    %s", policy_cell_of(t->c, p).text);
         ANALYSIS_EACH(const latex_row, metric, metrics)
             g_string_append_printf(out, " & %s", g_array_index(metric->cells, latex_cell, p).text);
