@@ -5,6 +5,7 @@ from collections import Counter, defaultdict
 from itertools import accumulate
 from statistics import fmean
 
+from figure import is_lossy
 from stored import DRAINING, IN_SERVICE, ns
 
 HEADINGS = ["in service", "draining", "out of service"]     # by row
@@ -107,7 +108,7 @@ def check_lorenz(figure, results):
             figure.require(not any(block.rows for block in figure.named(policy)),
                            f"{policy}: a curve without windows")
             continue
-        figure.check_heading(runs)
+        figure.check_heading(runs, is_lossy(results))
         check_window_coverage(figure, runs[0], width)
         points = figure.named(policy)[0].rows
         curves = [lorenz_curve(w, [x for x, _ in points]) for w in windows]

@@ -5,6 +5,17 @@ from dataclasses import dataclass, field
 
 from stored import SECOND, backlog, mean, ns
 
+LEAST_BACKLOG = 0.02
+LEAST_LOSS_DIFFERENCE = 0.005
+MUCH_LOSS = 0.1
+
+
+def is_lossy(results):
+    """A figure that pools runs must give their losses if these are large or differ."""
+    losses = [mean(runs, "loss_ratio") for runs in results.values()]
+    return (max(losses) >= MUCH_LOSS or max(losses) - min(losses) >= LEAST_LOSS_DIFFERENCE
+            or any(backlog(runs) > LEAST_BACKLOG for runs in results.values()))
+
 
 @dataclass
 class Block:
@@ -14,6 +25,7 @@ class Block:
 
 class Figure:
     def __init__(self, stem):
+        self.name = stem.name
         self.caption = stem.with_suffix(".caption.txt").read_text()
         self.script = stem.with_suffix(".gp").read_text()
         self.blocks = []
@@ -45,10 +57,12 @@ class Figure:
             self.require(math.isclose(a, b, rel_tol=1e-5, abs_tol=slack),
                          f"{what}[{i}]: drawn {a}, expected {b}")
 
-    def check_heading(self, runs):
+    def check_heading(self, runs, is_required):
         """The loss beside a policy's name is the mean of the runs drawn, to the digits shown."""
         pattern = rf"'{re.escape(runs[0].policy)}, ([\d.]+) % lost( or queued)?"
-        for text, queued in re.findall(pattern, self.script)[:1]:
+        headings = re.findall(pattern, self.script)
+        self.require(headings or not is_required, f"{runs[0].policy}: no heading gives the loss")
+        for text, queued in headings[:1]:
             slack = 0.51 * 10 ** -len(text.partition(".")[2])
             share = mean(runs, "loss_ratio") + (backlog(runs) if queued else 0)
             self.equal(f"{runs[0].policy} heading", [float(text)], [100 * share], slack)
@@ -66,8 +80,10 @@ class Figure:
         number = 1 if is_single else int(self.stated(r"shows replication (\d+)"))
         shown = [run for runs in results.values() for run in runs if run.replication == number]
         for run in shown:
-            self.check_heading([run])
-        for low, high in re.findall(r"set xrange \[([\d.]+):([\d.]+)\]", self.script):
+            self.check_heading([run], is_required=self.name != "moves")
+        axes = re.findall(r"set xrange \[([\d.]+):([\d.]+)\]", self.script)
+        self.require(axes, "the time axis has no range")
+        for low, high in axes:
             self.require(ns(low) == 0 and ns(high) >= shown[0].times[-1],
                          f"the axis covers only {low} to {high} s")
         return shown
