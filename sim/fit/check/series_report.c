@@ -113,7 +113,7 @@ static const struct {
         "If each value is the volume of one interval, add", "volume"},
     [SIM_DOUBT_COUNTER_REBOUNDS] = {
         "the counter falls and then leaps back to its earlier value, which counts as traffic",
-        "If the low values are failed polls, the demand is too high: leave their cells empty", NULL},
+        "If the low values are failed polls, the demand is too high: empty their cells", NULL},
     [SIM_DOUBT_ONLY_RISES] = {
         "the values rarely fall, like those of a counter, but were not read as one",
         "If it is one, state a volume with --unit, such as B, and add", "counter"},
