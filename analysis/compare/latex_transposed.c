@@ -30,7 +30,7 @@ static double latex_width_em(const char *latex)
     double width = 0;
     for (const char *c = latex; *c; c++) {
         if (*c == '\\') {                           /* a symbol, or an escaped character */
-            c += MAX(strspn(c + 1, G_CSET_a_2_z), 1);
+            c += MAX(strspn(c + 1, G_CSET_a_2_z G_CSET_A_2_Z), 1);
             width += wide;
         } else if (g_str_has_prefix(c, "_{")) {     /* It stands below a superscript. */
             c += strcspn(c, "}") - 1;
