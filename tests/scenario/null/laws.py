@@ -35,12 +35,10 @@ def legacy(sim, net, control):
     """Under any policy, legacy agents place nodes and lose packets as under static DHAAD."""
     # Late nodes and preferences give a policy something to interfere with.
     net = net.plus(generator(net.seed, "legacy").choice(["crowd", "crowd", "preference"]))
-    # Key retry-dropped: its default depends on the policy, and it applies to Router Advertisements.
-    net = net.plus("no-retries")
     if not control:
         net = net.plus("legacy")
-    # policies.md: the oracle "sets bindings without signalling", so it needs no support from
-    # agents or nodes. Neither this law nor the next one draws it.
+    # policies.md: the oracle "also reassigns unmodified nodes, and uses legacy agents". Neither
+    # this law nor the next one draws it.
     static, *runs = sim.run(net, BASELINE, *draw_policies(net, "legacy"))
     for run in runs:
         if run.counts != static.counts or run.lost != static.lost:

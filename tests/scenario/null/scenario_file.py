@@ -46,8 +46,6 @@ def agent_sections(net):
     if net.has("drain"):
         sections["failure drain"] = {"agent": f"ha{DRAINED}", "kind": "leave", "at": "25 s"}
         sections["policy"]["drain-time"] = "10 s"
-    if net.has("no-retries"):
-        sections["policy"]["retry-dropped"] = "0 s"
     return sections
 
 
