@@ -25,3 +25,7 @@ bool analysis_is_in_label(const char *key, const char *value, const char *label)
 /* Is this the profile of a run in which it has no effect? Without redundancy, failures or threats,
  * static DHAAD and the oracle use none of the mechanisms that a profile configures. */
 bool analysis_is_idle_profile(analysis_results *results, int64_t run_id, const char *key);
+
+/* A run that lacks a key is from a release before that key, and usually behaved as its default.
+ * Returns the value if the run behaved as another one, and otherwise NULL. */
+const char *analysis_earlier_value(analysis_results *results, int64_t run_id, const char *key);
