@@ -75,9 +75,10 @@ typedef struct node_spread {
 static bool can_get_new_nodes(const model_world *w, uint32_t agent)
 {
     const model_settings *s = w->run.settings;
-    const bool nodes_arrive = s->mobile_nodes->session_ns > 0 || s->mobile_nodes->crowd > 0;
-    return nodes_arrive ? !s->agents[agent].own.down
-                        : model_agent_in_service(&s->agents[agent], w->run.start_ns);
+    if (!model_settings_has_arrivals(s))
+        return model_agent_in_service(&s->agents[agent], w->run.start_ns);
+    /* An agent that joins later has had too little time to get its share. */
+    return s->agents[agent].own.join_ns < (s->scenario->warm_up_ns + s->scenario->duration_ns) / 2;
 }
 
 static node_spread measured_spread(const model_world *w)
@@ -105,16 +106,22 @@ static node_spread measured_spread(const model_world *w)
 
 /* ---- unmodified nodes and legacy agents ------------------------------------------------------ */
 
-/* A legacy agent that the scenario gives a lower preference is meant to be a reserve. */
-static bool wastes_legacy_agents(const model_world *w, const node_spread *spread)
+/* Does one group get so few nodes that the other suffers? */
+static bool is_group_wasted(const model_world *w, const agent_group *group,
+                            const agent_group *other, const agent_group *all)
 {
     static const double UNDERUSED = 0.5;
-    if (spread->legacy.n == 0 ||
-        spread->legacy.highest_preference < spread->balancing.highest_preference ||
-        multiple_of_share(&spread->legacy, &spread->all) >= UNDERUSED)
+    if (group->n == 0 || other->n == 0 || multiple_of_share(group, all) >= UNDERUSED)
         return false;
-    return multiple_of_share(&spread->balancing, &spread->all) > 1 + TOLERATED_EXCESS ||
+    return multiple_of_share(other, all) > 1 + TOLERATED_EXCESS ||
            model_measure_worst_overload(w->measure) > 0;
+}
+
+/* Under active-standby, nodes can choose only among the virtual agents. */
+static uint32_t choices_among(const model_settings *s, uint32_t n_agents)
+{
+    return s->system->kind == MODEL_SYSTEM_ACTIVE_STANDBY
+        ? MIN((uint32_t)s->system->groups, n_agents) : n_agents;
 }
 
 /* A rule that counts sessions makes up for a few nodes that follow no redirect, and a large chooser
@@ -129,7 +136,7 @@ static bool chooser_keeps_many_nodes(const model_world *w, const node_spread *sp
     const double excess_under_round_robin = kept / w->places.n_nodes * (n_choices - 1);
     const bool is_by_distance = has_policy_choice(s, "rule", "nearest") ||
                                 has_policy_choice(s, "rule", "nearest-with-room");
-    return excess_under_round_robin > TOLERATED_EXCESS &&
+    return spread->chooser.n > 0 && excess_under_round_robin > TOLERATED_EXCESS &&
            (is_by_distance ||
             multiple_of_share(&spread->chooser, &spread->all) > 1 + TOLERATED_EXCESS);
 }
@@ -144,19 +151,24 @@ static void raised_preference_note(const model_world *w, GArray *notes)
          w->run.tuning.load_option == MIP6_LOAD_OPTION_8))
         return;
     const node_spread spread = measured_spread(w);
-    const uint32_t n_choices = s->system->kind == MODEL_SYSTEM_ACTIVE_STANDBY
-        ? (uint32_t)s->system->groups : spread.all.n;
-    if (n_choices < 2 || spread.chooser.n == 0)
+    const uint32_t n_choices = choices_among(s, spread.all.n);
+    if (n_choices < 2 || spread.all.nodes == 0)
         return;
+    /* Standbys are meant to be idle, and so are legacy agents with a lower preference. */
+    const bool has_reserves = n_choices < spread.all.n ||
+        spread.legacy.highest_preference < spread.balancing.highest_preference;
+    const bool wastes_legacy =
+        !has_reserves && is_group_wasted(w, &spread.legacy, &spread.balancing, &spread.all);
+    const bool wastes_others =
+        !has_reserves && is_group_wasted(w, &spread.balancing, &spread.legacy, &spread.all);
     const bool has_one_chooser = has_policy_choice(s, "chooser", "one");
-    const bool wastes_agents = wastes_legacy_agents(w, &spread);
-    if (has_one_chooser && wastes_agents)
+    if (has_one_chooser && wastes_legacy)
         sim_notes_add(notes, "single-chooser", "legacy agents stay unused", NAN);
     else if (has_one_chooser && chooser_keeps_many_nodes(w, &spread, n_choices))
         sim_notes_add(notes, "single-chooser", "nodes that follow no redirect share one agent",
                       NAN);
-    else if (wastes_agents)
-        sim_notes_add(notes, "outranked-legacy", NULL, NAN);
+    else if (wastes_legacy || wastes_others)
+        sim_notes_add(notes, "legacy-preference", wastes_legacy ? "few" : "many", NAN);
 }
 
 /* ---- advertised capacities ------------------------------------------------------------------- */
@@ -174,19 +186,6 @@ static bool has_clipped_capacity(const model_world *w)
     return false;
 }
 
-/* The other policies take agents of unknown capacity as equal. */
-static bool policy_needs_capacities(const model_settings *s)
-{
-    const char *name = s->policy_class->policy->name;
-    if (strcmp(name, "fair") == 0 || strcmp(name, "near") == 0)
-        return s->n_agents > 1;
-    const int64_t first_bps = model_settings_server(s, &s->agents[0].own).capacity_bps;
-    bool are_unequal = false;
-    for (uint32_t i = 1; i < s->n_agents; i++)
-        are_unequal |= model_settings_server(s, &s->agents[i].own).capacity_bps != first_bps;
-    return are_unequal && has_policy_choice(s, "rule", "weighted");
-}
-
 /* These policies divide the nodes by capacity. Those that compare loads see the processing time. */
 static bool policy_weighs_nodes(const model_settings *s)
 {
@@ -196,11 +195,43 @@ static bool policy_weighs_nodes(const model_settings *s)
            has_policy_choice(s, "rule", "least-sessions");
 }
 
-static void overstated_capacity_note(const model_world *w, GArray *notes)
+/* All policies but fair and near take agents of unknown capacity as equal. */
+static bool policy_needs_capacities(const model_settings *s)
 {
-    if (!w->run.tuning.advertise_capacity || !policy_weighs_nodes(w->run.settings))
+    const char *name = s->policy_class->policy->name;
+    if (strcmp(name, "fair") == 0 || strcmp(name, "near") == 0)
+        return true;
+    const int64_t first_bps = model_settings_server(s, &s->agents[0].own).capacity_bps;
+    bool are_unequal = false;
+    for (uint32_t i = 1; i < s->n_agents; i++)
+        are_unequal |= model_settings_server(s, &s->agents[i].own).capacity_bps != first_bps;
+    return are_unequal && policy_weighs_nodes(s);
+}
+
+/* Has the policy a node to place, and two agents to choose from? */
+static bool policy_can_act(const model_world *w)
+{
+    const model_settings *s = w->run.settings;
+    uint32_t n_balancing = 0;
+    for (uint32_t i = 0; i < s->n_agents; i++)
+        n_balancing += !s->agents[i].own.legacy && !s->agents[i].own.down;
+    if (choices_among(s, n_balancing) < 2)
+        return false;
+    for (uint32_t i = 0; i < w->places.n_nodes; i++)
+        if (!w->places.nodes[i].is_plain)
+            return true;
+    return false;
+}
+
+static void advertised_capacity_note(const model_world *w, GArray *notes)
+{
+    const model_settings *s = w->run.settings;
+    if (!w->run.tuning.advertise_capacity) {
+        if (policy_needs_capacities(s))
+            sim_notes_add(notes, "unknown-capacities", NULL, NAN);
         return;
-    const double excess = model_settings_overstated_share(w->run.settings);
+    }
+    const double excess = policy_weighs_nodes(s) ? model_settings_overstated_share(s) : 0;
     if (excess > TOLERATED_EXCESS)
         sim_notes_add(notes, "overstated-capacity", NULL, excess);
 }
@@ -212,7 +243,6 @@ void model_policy_notes(const model_world *w, GArray *notes)
     if (has_cycles_in_phase(w->run.settings))
         sim_notes_add(notes, "round-robin-in-phase", NULL, NAN);
     raised_preference_note(w, notes);
-    if (!w->run.tuning.advertise_capacity && policy_needs_capacities(w->run.settings))
-        sim_notes_add(notes, "unknown-capacities", NULL, NAN);
-    overstated_capacity_note(w, notes);
+    if (policy_can_act(w))
+        advertised_capacity_note(w, notes);
 }

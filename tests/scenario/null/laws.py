@@ -149,8 +149,8 @@ def even(sim, net, control):
     """The rules that count give each agent the nodes that their names promise."""
     # policies.md: assign has "no reassignment", so it cannot make up for departures or a join.
     net = net.minus("sessions", "join")
-    # PROTOCOL.md, section 9: the chooser allows 1 s for messages in transit, and decides again for
-    # each retransmitted Binding Update. Its queue must therefore be short.
+    # policies.md: a congested chooser "chooses again for each retransmission", so its queue must be
+    # short.
     net = replace(idle(net), nodes=generator(net.seed, "even").choice([60, 300]))
     total = net.nodes * net.growth
     # PROTOCOL.md, Placement: an agent that drains places its nodes itself, which rounds again.
