@@ -169,6 +169,7 @@ static void leave_state(mip6_ha *ha, mip6_binding *b)
         break;
     case MIP6_BINDING_VALID:
         mip6_ha_order_remove(ha, b);
+        ha->bindings.n_no_switch -= b->no_switch;
         count_changed(ha, -1);
         push_proxy(ha, b, MIP6_ACTION_PROXY_STOP);
         push_group(ha, b, MIP6_ACTION_LEAVE);
@@ -238,6 +239,7 @@ void mip6_ha_binding_valid(mip6_ha *ha, mip6_binding *b, int64_t expires_ns)
     mip6_ha_binding_set_expiry(ha, b, expires_ns);
     if (!b->no_switch)
         mip6_ha_order_append(ha, b, MIP6_ORDER_FRESH);
+    ha->bindings.n_no_switch += b->no_switch;
     count_changed(ha, 1);
     mip6_ha_neighbour_forget(ha, &b->node.key);
     push_proxy(ha, b, MIP6_ACTION_PROXY_START);

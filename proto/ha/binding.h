@@ -96,6 +96,7 @@ typedef struct mip6_binding_cache {
     mip6_index index;
     mip6_pool pool;
     uint32_t n_valid, n_draining, n_tentative;
+    uint32_t n_no_switch;           /* valid bindings with no_switch */
 } mip6_binding_cache;
 
 mip6_binding *mip6_ha_binding(const mip6_ha *ha, const mip6_addr *home);
