@@ -23,7 +23,8 @@ typedef enum analysis_typical_scope {
     ANALYSIS_OF_OWN_POINT, ANALYSIS_OF_ALL_POINTS
 } analysis_typical_scope;
 
-/* The typical one among the replications of run_id, which is one of `peers`. */
+/* Returns the typical replication among those with the configuration of run_id. `peers` lists the
+ * identifiers of all compared runs, including run_id. */
 analysis_typical analysis_typical_of(analysis_results *results, const char *peers, int64_t run_id,
                                      analysis_typical_scope scope);
 /* "the closest of 20 to the policies' mean loss", or "one of 20" if all are tied. */

@@ -69,8 +69,8 @@ model_batch model_fluid_sample(model_fluid *fluid, const model_fluid_flow *flow,
                                model_source *source, int64_t now_ns, int64_t *next_ns);
 /* The memory that model_fluid_sample reads for a flow; for prefetching. */
 const void *model_fluid_flow_state(const model_fluid *fluid, uint32_t flow);
-/* Counts the packets from the flow's next sample until end_ns, in a time that does not depend on
- * the rate. source: a copy, which is advanced. */
+/* Counts the packets from the flow's next sample until end_ns. The processor time for this does not
+ * depend on the flow's rate. source: a copy, which is advanced. */
 uint64_t model_fluid_packets_until(const model_fluid_flow *flow, model_source *source,
                                    int64_t end_ns);
 

@@ -255,7 +255,8 @@ static void add_samples_line(const capacity_answer *a, const capacity_policy *p,
         a->question->grows ? analysis_print(" in year %u", a->year) : "", when, samples));
 }
 
-/* Says which samples gave the answer, and what each of them gave where they left doubt. */
+/* Appends the sizes of the samples of sessions on which the answer rests. If the samples did not
+ * settle the answer, it also lists the result of each. */
 static void add_sample_assumptions(const GPtrArray *years, GPtrArray *lines)
 {
     const capacity_question *q = ((const capacity_answer *)years->pdata[0])->question;

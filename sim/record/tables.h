@@ -16,7 +16,8 @@ typedef enum sim_column_type {
 
 typedef struct sim_record_column {
     const char *name;           /* of the column, and of the member in the row's struct */
-    const char *words;          /* explains this column, and those before it that have no words */
+    /* The description. If it is NULL, the next column that has one also describes this column. */
+    const char *words;
     sim_column_type type;
     bool optional;              /* may be null */
     size_t offset;              /* of the member */
