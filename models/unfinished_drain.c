@@ -76,8 +76,10 @@ static const char *drain_remedy(const model_unfinished_drain *drain, const model
         return "a higher max-bindings";
     const int64_t needed_s = longest_drain_s(places->run->settings);
     if (is_at_until && failure->until_ns - failure->at_ns < needed_s * SIM_SECOND_NS) {
-        g_autofree char *text =
-            g_strdup_printf("`until` at least %" G_GINT64_FORMAT " s after `at`", needed_s);
+        const int64_t left_ns = places->run->settings->scenario->duration_ns - failure->at_ns;
+        g_autofree char *text = g_strdup_printf(
+            "`until` at least %" G_GINT64_FORMAT " s after `at`%s", needed_s,
+            needed_s * SIM_SECOND_NS < left_ns ? "" : ", in a longer run");
         return g_intern_string(text);
     }
     if (drain->has_dropped_advertisement)

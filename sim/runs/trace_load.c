@@ -3,44 +3,53 @@
 #include "sim/runs/trace_load.h"
 
 #include "analysis/base/format.h"
-#include "models/mobility/mobility.h"
 #include "sim/common/notes.h"
 #include "sim/runs/batch.h"
 #include "sim/units/quantity.h"
 
-/* The traffic of a section in bit/s, or 0 if the scenario gives it per node. */
-static int64_t total_bps_of(const model_settings *s, const sim_section *traffic)
+/* The node-rate that gives a section's total when the most nodes are present. NULL if the total is
+ * 0, since a node-rate of 0 would not replace the scenario's own load. */
+static const char *advised_node_rate(const model_settings *s, const sim_section *traffic,
+                                     const model_demands *d)
 {
-    return model_settings_traffic_bps(s, traffic, 0);
+    /* Traffic that the scenario gives per node is 0 without nodes. */
+    const int64_t total_bps = model_settings_traffic_bps(s, traffic, 0);
+    const double senders = model_demand_most_present(d) * model_demand_senders(d, traffic->base);
+    return total_bps > 0 && senders > 0 ? sim_rate_text((double)total_bps / senders) : NULL;
 }
 
-/* Appends the node-rate that gives each requested total of one [traffic] section, unless it has no
- * total. `points` holds model_settings. */
-static void add_node_rates(const GPtrArray *points, size_t section, double senders, GString *advice)
+/* Appends a node-rate for each `load` or `rate` that one [traffic] section has at these points
+ * (model_settings). Returns false if the right node-rate also depends on another swept key. */
+static bool add_node_rates(const GPtrArray *points, size_t section, const model_demands *d,
+                           GString *advice)
 {
-    g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    g_autoptr(GString) rates = g_string_new(NULL);
-    const char *name = NULL;
+    g_autoptr(GHashTable) rates = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    bool suits_all = true;
     ANALYSIS_EACH(const model_settings, s, points) {
         const sim_section *traffic = model_settings_traffic(s, section);
-        const model_traffic_settings *t = traffic ? traffic->base : NULL;
-        if (!t || !g_hash_table_add(seen, g_strdup_printf("%" G_GINT64_FORMAT " %" G_GINT64_FORMAT,
-                                                          t->load_ppm, t->rate_bps)))
+        const char *rate = traffic ? advised_node_rate(s, traffic, d) : NULL;
+        if (!rate)
             continue;
-        const int64_t bps = total_bps_of(s, traffic);
-        if (bps == 0)       /* A node-rate of 0 would not replace the scenario's own load. */
+        const model_traffic_settings *t = traffic->base;
+        g_autofree char *total =
+            g_strdup_printf("%" G_GINT64_FORMAT " %" G_GINT64_FORMAT, t->load_ppm, t->rate_bps);
+        const char *earlier = g_hash_table_lookup(rates, total);
+        if (earlier) {
+            suits_all = suits_all && g_str_equal(earlier, rate);
             continue;
-        name = traffic->name;
-        g_string_append_printf(rates, "%s%s", rates->len ? ", " : "",
-                               sim_rate_text((double)bps / senders));
+        }
+        if (g_hash_table_size(rates) > 0)
+            g_string_append_printf(advice, ", %s", rate);
+        else
+            g_string_append_printf(advice, "%straffic%s%s.node-rate = %s",
+                                   advice->len ? " and " : "", *traffic->name ? " " : "",
+                                   traffic->name, rate);
+        g_hash_table_insert(rates, g_steal_pointer(&total), (gpointer)rate);
     }
-    if (name)
-        g_string_append_printf(advice, "%straffic%s%s.node-rate = %s", advice->len ? " and " : "",
-                               *name ? " " : "", name, rates->str);
+    return suits_all;
 }
 
-/* The advice gives the requested traffic when the most nodes are present. Returns whether there was
- * a warning. */
+/* Returns whether there was a warning. */
 static bool warn_of_absent_nodes(const model_settings *s, const model_demands *d,
                                  const GPtrArray *points)
 {
@@ -49,12 +58,11 @@ static bool warn_of_absent_nodes(const model_settings *s, const model_demands *d
     if (present >= near_enough)
         return false;
     g_autoptr(GString) advice = g_string_new(NULL);
-    const sim_section *traffic;
-    for (size_t i = 0; (traffic = model_settings_traffic(s, i)); i++) {
-        const double senders = present * model_demand_senders(d, traffic->base);
-        if (senders > 0)
-            add_node_rates(points, i, senders, advice);
-    }
+    bool suits_all = true;
+    for (size_t i = 0; model_settings_traffic(s, i); i++)
+        suits_all &= add_node_rates(points, i, d, advice);
+    if (!suits_all)
+        g_string_append(advice, " (for the first value of each other swept key)");
     if (advice->len > 0)
         sim_cli_tell_note("trace-lowers-load", advice->str, present);
     return advice->len > 0;
@@ -78,13 +86,6 @@ static char *presence_settings_of(const sim_plan *plan)
     return g_string_free(values, FALSE);
 }
 
-/* Only the nodes of a trace have names of their own. */
-static bool follows_trace(const sim_plan *plan)
-{
-    const model_mobility_class *cls = sim_config_section(plan->config, "mobility")->variant->impl;
-    return cls->name != NULL;
-}
-
 void sim_trace_load_tell_plans(const GPtrArray *plans)
 {
     g_autoptr(GPtrArray) points =
@@ -93,7 +94,8 @@ void sim_trace_load_tell_plans(const GPtrArray *plans)
     g_autoptr(GPtrArray) examined = g_ptr_array_new();
     g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     ANALYSIS_EACH(const sim_plan, plan, plans) {
-        model_settings *s = follows_trace(plan) ? model_settings_new(plan->config, NULL) : NULL;
+        model_settings *s =
+            model_follows_trace(plan->config) ? model_settings_new(plan->config, NULL) : NULL;
         if (!s)
             continue;
         g_ptr_array_add(points, s);
