@@ -41,7 +41,7 @@ static const model_metric rows[] = {
      .undefined = "the run ended within the warm-up"},
     {"mn_mean", "mean mobile nodes", "1", .per_agent = true, .scaling = MODEL_TIMES_SCALE,
      .help = "number of mobile nodes with a binding at this agent, averaged over the time in which "
-             "the agent was up. Unlike in offered_load, that includes a hang or a partition. "
+             "the agent was up. Unlike in offered_load, this time includes a hang or a partition. "
              "After a join or a failure, the sum over the agents can "
              "exceed the number of nodes. A node with several bindings counts only at the agent "
              "that receives its traffic. A node that gave up its home address counts until its "
