@@ -63,7 +63,7 @@ static void add_other_failures(analysis_results *r, int64_t run_id,
         if (periods == 1)
             g_string_append_printf(out, "%s was", story->self->name);
         g_string_append_printf(out, "%s %s from %s to %s", periods > 1 ? "," : "",
-                               sqlite3_column_int(s, 2) ? "draining or shut down"
+                               sqlite3_column_int(s, 2) ? "shutting down or stopped"
                                                         : "out of service",
                                analysis_time_text(story->clock_s, from_s, -1),
                                sqlite3_column_type(s, 1) == SQLITE_NULL ? "the end"

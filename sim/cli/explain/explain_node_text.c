@@ -226,7 +226,7 @@ static void put_node_outages(const analysis_node_story *story, GString *out)
     enum { MOST = 10 };
     guint shown = 0;
     if (story->outages->len > 0)
-        g_string_append(out, "\nOutages attributed to a failure or drain, with or without a "
+        g_string_append(out, "\nOutages attributed to a failure or shutdown, with or without a "
                              "binding:\n  direction        from         to  length\n");
     ANALYSIS_EACH_IN(const analysis_node_outage, outage, story->outages) {
         const double length_s = outage->to_s - outage->from_s;
