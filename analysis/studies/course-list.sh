@@ -15,14 +15,18 @@ known 'an agent joins' join
 known 'an agent crashes' failure
 known 'one agent is empty' herd
 known 'small town*' small-town
-[ ! -e "$trace" ] || known 'Bologna' bologna "mobility.file=$trace" 'scenario.duration=8 min'
+if [ -e "$trace" ]; then
+    known 'Bologna' bologna "mobility.file=$trace" 'scenario.duration=8 min'
+elif [ "$mode" = full ]; then
+    echo "skipped: Bologna, no $trace" >&2
+fi
 
 # ---- twelve nodes, from half load to overload ---------------------------------------------------
 for load in '50 %' '80 %*' '90 %' '100 %' '120 %'; do
     known "quickstart, $load" quickstart "traffic.load=${load%\*}" 'scenario.duration=10 min'
 done
 # One minute only, so the registrations at the start still have an effect.
-new 'quick start of the README*' quickstart 'traffic.load=80 %'
+new 'quickstart for 1 minute, 80 %*' quickstart 'traffic.load=80 %'
 
 # ---- an agent that is empty for a reason, and one that is empty beside many full ones -----------
 new 'repeated crash, 20 %*' paper/base 'scenario.duration=800 s' home-agents.count=4 \

@@ -40,7 +40,7 @@ void trace_drive(trace_run *run, int64_t end_ns);
 
 /* A file of test data: "tests/data/NAME". */
 char *trace_data(const char *name);
-/* A file of the shared folder, or NULL and a message: the test is then not done. */
+/* A file of the shared folder. The test is skipped if the file is missing. */
 char *trace_shared(const char *name);
 /* Write a file in the temporary folder; the path is the caller's. */
 char *trace_write(const char *text, size_t len, bool gzip);
