@@ -210,6 +210,10 @@ try_commands() {
         want=$(sed -nE 's/.*# exits ([0-9]+)$/\1/p' <<<"$command")
         got=0
         aloud=$(sed -E '/mip6sim (run|compare|sweep|plan) /s/ (--quiet|-q)( |$)/\2/' <<<"$command")
+        if [[ $aloud != "$command" && $command == *'# warns:'* ]]; then
+            echo "$page:$line: --quiet hides the warning of: $command"
+            failed=1
+        fi
         reuse_demo_runs "$command" || return 1
         run "$aloud" >"$work/log" 2>&1 || got=$?
         if [ "$got" != "${want:-0}" ]; then

@@ -10,7 +10,8 @@
 typedef struct omission {
     analysis_omission kind;
     const char *omitted;        /* the metric that counts omitted cases */
-    const char *all, *others;   /* the metric that counts all cases, or else the other cases */
+    const char *all;            /* the metric that counts all cases; or NULL */
+    const char *others;         /* if `all` is NULL, the metric that counts the included cases */
     double matters;             /* smallest difference in omitted shares that prevents a verdict */
     bool censored;              /* the cases were still in progress, and longer than observed */
     const char *predicate;

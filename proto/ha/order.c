@@ -191,8 +191,8 @@ static uint64_t classes_of(uint64_t sum)
     return 2 * (whole * UINT64_C(256) + rest - 256);
 }
 
-/* The class number of a rate at a time step. The same rate gets a higher number at a later step, so
- * a binding keeps its number while its rate decays. */
+/* Returns the logarithmic class of the rate `sum`, plus an offset that grows with the time `step`.
+ * The offset cancels the decay of rates, so a binding without new traffic stays in its class. */
 static uint64_t order_class_of(uint64_t sum, uint32_t step)
 {
     return (classes_of(sum) + (step * FADING >> 16)) >> 8;
