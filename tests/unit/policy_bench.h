@@ -13,7 +13,7 @@
 enum { MAX_PEERS = 8 };
 
 typedef struct bench {
-    int64_t config[8];
+    int64_t config[32];
     uint64_t state[8];
     mip6_peer peers[MAX_PEERS];
     mip6_agent_load loads[MAX_PEERS];

@@ -7,7 +7,7 @@ enum { MAX_PEERS = 8 };
 
 typedef struct bench {
     const mip6_policy *policy;
-    int64_t config[4];
+    int64_t config[32];
     mip6_peer peers[MAX_PEERS];
     mip6_candidate candidates[2];
     mip6_view view;
