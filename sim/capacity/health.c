@@ -13,6 +13,7 @@
 #define BLOCKED_BEYOND_LOSS "blocked beyond loss"   /* see beyond_loss */
 #define LONG_RUN_EXCESS "long-run excess"   /* the loss once the queues of the agents are full */
 #define UNMET_DEMAND "unmet demand"         /* the same for elastic traffic, which slows down */
+#define IN_FLIGHT "share in flight"         /* of the run's own packets, as in loss_ratio */
 
 /* A share must exceed the measured loss by this factor before it counts as hidden from it. */
 static const double MARGIN = 1.2;
@@ -141,6 +142,8 @@ static void derive_health_values(const capacity_policy *p, capacity_try *t)
                             capacity_latest(t, "lasting_link_load", 0)));
     capacity_set_value(t, CAPACITY_BLOCKED, blocked_share(t, loss));
     capacity_set_value(t, BLOCKED_BEYOND_LOSS, beyond_loss(blocked_share(t, loss), loss, 2));
+    capacity_set_value(t, IN_FLIGHT, capacity_latest(t, "in_flight_packets", NAN) /
+                                     capacity_latest(t, "sent_packets", NAN));
 }
 
 /* ---- results that flatter the network -------------------------------------------------------- */
@@ -155,7 +158,7 @@ static double postponed_loss_of(const capacity_try *t)
     if (!(sent > 0) || t->network->has_downloads)
         return 0;
     const double loss = capacity_mean(t, "loss_ratio"), excess = capacity_mean(t, CAPACITY_EXCESS);
-    const double in_flight = capacity_mean(t, "in_flight_packets") / sent;
+    const double in_flight = capacity_mean(t, IN_FLIGHT);
     const double steady = capacity_mean(t, "delay_mean") * t->network->final_rate /
                           (t->network->end_s - t->network->warm_up_s);
     return fmax(excess > MARGIN * loss + CAPACITY_MOST_TURNED_AWAY ? excess : 0,
