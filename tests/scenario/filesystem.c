@@ -8,6 +8,8 @@
  *     FS_STALE=2          twice a journal seems to be there that another machine has deleted
  *     FS_KILL=7           the process is killed before it creates, renames or deletes a 7th file
  *     FS_SLOW=300         it takes so many milliseconds to create, rename or delete a file
+ *     FS_GONE=.db         a file with this ending seems deleted when it is opened for reading
+ *     FS_REPLACED=.db     an open file with this ending seems to have been replaced by another
  * SPDX-License-Identifier: GPL-3.0-or-later */
 
 #define _GNU_SOURCE
@@ -68,7 +70,13 @@ static int open_with(int (*real)(const char *, int, ...), const char *path, int 
 {
     if (flags & O_CREAT)
         change();
-    return real(path, flags, mode);
+    const int fd = real(path, flags, mode);
+    const char *gone = getenv("FS_GONE");
+    if (fd < 0 || !gone || (flags & O_ACCMODE) != O_RDONLY || !file_is(fd, gone))
+        return fd;
+    close(fd);
+    errno = ENOENT;
+    return -1;
 }
 
 int open(const char *path, int flags, ...)
@@ -97,6 +105,15 @@ int stat64(const char *path, struct stat64 *st)
     if (result == 0 || !stale || !end || strcmp(end, "-journal") != 0 || times++ >= atoi(stale))
         return result;
     return REAL(stat64)("/proc/self/exe", st);
+}
+
+int fstat(int fd, struct stat *st)
+{
+    const char *replaced = getenv("FS_REPLACED");
+    const int result = REAL(fstat)(fd, st);
+    if (result == 0 && replaced && file_is(fd, replaced))
+        st->st_ino++;
+    return result;
 }
 
 int statfs(const char *path, struct statfs *fs)
