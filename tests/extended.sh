@@ -17,10 +17,15 @@ logs=build/extended verbose=1
 as_checked() { make --no-print-directory WERROR=1 "$@"; }
 program=build/${DEV:+dev/}mip6sim
 
-step_tidy() { as_checked tidy; }
+needs_history() { git rev-parse -q --verify HEAD >/dev/null || skip 'there is no git history here'; }
+
+step_tidy() {
+    needs_history
+    as_checked tidy
+}
 
 step_lint() {
-    git rev-parse -q --verify HEAD >/dev/null || skip 'there is no git history here'
+    needs_history
     as_checked lint
 }
 

@@ -37,7 +37,8 @@ static bool had_second_count(analysis_plot *p, guint g, analysis_time_range wind
         1e9 * (window.to_s - window.from_s) / ANALYSIS_UNSERVED_STEPS, analysis_plot_run(p, g));
 }
 
-/* A run with failures had a lane of losses if any panel lost a packet within the window. */
+/* Did earlier releases write a block of lost packets for this panel? They did if its run has
+ * failures, and the run of any panel lost a packet within the window. */
 static bool had_loss_lane(analysis_plot *p, guint g, analysis_time_range window)
 {
     g_autofree char *runs = analysis_plot_run_ids(p);

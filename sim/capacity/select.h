@@ -6,7 +6,8 @@
 
 #include "sim/capacity/tries.h"
 
-/* The costliest try of a value in the rough search, if that used a sample; otherwise NULL. */
+/* The rough search's try of a value under the failure that does most harm (see capacity_find), if
+ * that try simulated only a sample of the sessions; otherwise NULL. */
 const capacity_try *capacity_sampled_before(const capacity_policy *rough, guint index);
 /* The size of the sample for a value: see `enlarged` of capacity_setup. */
 guint capacity_enlargement_for(const capacity_question *question, const capacity_policy *policy,

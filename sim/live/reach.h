@@ -26,7 +26,8 @@ typedef struct live_reach {
     live_answer answer;
     unsigned silent_s;          /* number of recent checks in vain */
     unsigned give_up_s;         /* silence after which the way is given up */
-    unsigned patience_s;        /* silence allowed if an agent answers without proof */
+    /* This replaces give_up_s when an agent replies, but no packet has come through its tunnel. */
+    unsigned patience_s;
     int64_t last_ns;            /* time of the last proof; 0: none on this link */
     int64_t returned_ns;        /* when the agent last returned a packet; 0: never on this link */
     int64_t slow_ns;            /* when a proof last came late; 0: never on this link */

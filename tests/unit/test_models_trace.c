@@ -80,10 +80,12 @@ Test(models_trace, what_may_not_be_read)
     g_autofree char *path = trace_write("0 1 1", 5, false);
 
     cr_assert(g_chmod(path, 0) == 0);
-    if (g_access(path, R_OK) == 0)
-        fprintf(stderr, "skipped: root reads everything\n");
-    else
-        trace_expect_error(path, plain, SIM_ERROR_CANNOT, path);
+    if (g_access(path, R_OK) == 0) {
+        g_unlink(path);
+        g_clear_pointer(&path, g_free);     /* Skipping does not return. */
+        cr_skip_test("root reads everything");
+    }
+    trace_expect_error(path, plain, SIM_ERROR_CANNOT, path);
     g_unlink(path);
 }
 
