@@ -60,6 +60,7 @@ typedef struct node_failures {
     uint32_t orphaned_by;           /* the last failure whose orphan the node has ceased to be */
     uint32_t hit_by;                /* the last failure to which it has lost a packet, or 0 */
     int64_t registered_ns;          /* when the node last registered */
+    int64_t first_registered_ns;
     int64_t rejected_ns;            /* when an agent first rejected it since it registered, or 0 */
     bool is_stranded;               /* it has lost its service, and no failure explains that */
     bool is_unattributed;           /* see the metric failure_nodes_unattributed */

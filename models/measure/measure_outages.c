@@ -437,6 +437,8 @@ void model_failures_trace(model_measure *m, uint32_t node, const mip6_trace *tra
         model_downtime_judge(m, node);
         node_registered(f, n, peer);
         n->registered_ns = trace->now_ns;
+        if (!m->nodes[node].has_registered)
+            n->first_registered_ns = trace->now_ns;
         n->master = master_of(m, peer);
         break;
     case MIP6_TRACE_MN_EXPIRED:     /* the binding has expired at the node's last agent */

@@ -11,10 +11,12 @@
 static const model_metric rows[] = {
     {"recovery_time", "recovery time", "s", .per_agent = true, .better = -1,
      .scaling = MODEL_INVARIANT,
-     .help = "time from this agent's last failure until the last of its nodes is reachable "
-             "again. A node that a surviving agent rejects, for example because it is full, stops "
-             "counting at that rejection. If an outage is unfinished, the time is a lower bound. "
-             "Outages at a VRRP failback do not count",
+     .help = "time from this agent's last failure until the last of its nodes is reachable again. "
+             "A node that a surviving agent rejects, for example because it is full, stops "
+             "counting at that rejection. Later interruptions extend the time if they are "
+             "attributed to the failure, as those by reassignments or overload after a VRRP "
+             "failover can be. If an outage is unfinished, the time is a lower bound. Outages at "
+             "a VRRP failback do not count",
      .from = "the agent's last failure", .undefined = "it has not failed"},
 };
 
