@@ -62,7 +62,8 @@ static const model_metric rows[] = {
      .scaling = MODEL_INVARIANT,
      .help = "packets lost at this agent, signalling included, for any cause"},
     {"refused_registrations", "registrations refused", "1", .per_agent = true, .better = -1,
-     .help = "registrations that this agent rejected"},
+     .help = "Binding Updates that this agent rejected. Its reply to a deregistration without a "
+             "binding (status 133) does not count"},
     {"overloaded_seconds", "time overloaded", "s", .per_agent = true, .better = -1,
      .scaling = MODEL_INVARIANT, .whole_seconds = true,
      .help = "number of seconds at whose end this agent's offered load over the previous 10 s "
