@@ -1,7 +1,6 @@
-/* Tells from the settings of a stored run whether an agent is a legacy agent.
- * SPDX-License-Identifier: GPL-3.0-or-later */
+/* See legacy.h. SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "analysis/explain/explain_private.h"
+#include "analysis/results/legacy.h"
 
 #include "analysis/base/format.h"
 
@@ -54,7 +53,8 @@ bool analysis_is_legacy_agent(analysis_results *r, int64_t run_id, const char *n
                names->len - place <= count;
     }
     g_autofree char *key = g_strdup_printf("home-agent %s.legacy", name);
-    return analysis_setting_is(r, run_id, key, "on") ||
-           (analysis_setting_is(r, run_id, "home-agents.legacy", "on") &&
-            !analysis_setting_is(r, run_id, key, "off"));
+    g_autofree char *own = analysis_recorded(r, run_id, key);
+    g_autofree char *common = analysis_recorded(r, run_id, "home-agents.legacy");
+    return g_strcmp0(own, "on") == 0 ||
+           (g_strcmp0(common, "on") == 0 && g_strcmp0(own, "off") != 0);
 }
