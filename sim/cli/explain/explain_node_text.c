@@ -322,11 +322,14 @@ void sim_explain_node(const analysis_node_story *story, const char *again, GStri
     const char *sent = analysis_format_count((double)story->sent);
     if (story->sent == 0)
         g_string_append_printf(out, "%s had no traffic.\n", story->node);
+    else if (story->lost == 0 && story->sent == 1)
+        g_string_append_printf(out, "%s did not lose its only packet.\n", story->node);
     else if (story->lost == 0)
         g_string_append_printf(out, "%s lost none of its %s packets.\n", story->node, sent);
     else
-        g_string_append_printf(out, "%s lost %s of its %s packets (%s; whole run, both "
+        g_string_append_printf(out, "%s lost %s of its %s packet%s (%s; whole run, both "
                                "directions):\n", story->node, lost, sent,
+                               story->sent == 1 ? "" : "s",
                                analysis_value_text(ANALYSIS_SHARE, (double)story->lost /
                                                                    (double)story->sent));
     sim_explain_reasons(story->reasons, NULL, out);
