@@ -62,6 +62,7 @@ typedef struct node_failures {
     int64_t registered_ns;          /* when the node last registered */
     int64_t first_registered_ns;
     int64_t rejected_ns;            /* when an agent first rejected it since it registered, or 0 */
+    uint8_t cause_when_registered[2];   /* why it had no path at first_registered_ns: up, down */
     bool is_stranded;               /* it has lost its service, and no failure explains that */
     bool is_unattributed;           /* see the metric failure_nodes_unattributed */
     bool watched;                   /* the node has a flow */
