@@ -35,7 +35,8 @@ static const sim_key keys[] = {
       "also protect the signalling of route optimisation (Home Test Init and Home Test) with ESP "
       "between node and agent. This takes a second pair of security associations per node"),
     I(payload, "payload", BOOL, "off",
-      "also protect the application traffic in the tunnels between node and agent with ESP"),
+      "also protect the application traffic in the tunnels between node and agent with ESP. With "
+      "system.placement = links, it then always goes through the agent that serves the node"),
     I(iv, "iv-bytes", INT, "16", "bytes that the initialisation vector adds to each ESP packet; "
       "AES-CBC has 16", 0, 32),
     I(icv, "icv-bytes", INT, "12", "bytes that the integrity check value adds to each ESP packet; "
