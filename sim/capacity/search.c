@@ -96,6 +96,7 @@ static void want_runs(search *x, guint policy, capacity_try *t, guint runs)
     for (guint i = 0; i < x->wants->len; i++)
         if (g_array_index(x->wants, want, i).t == t)
             return;
+    g_assert(runs > 0);         /* A round without a new run would repeat for ever. */
     want w = {policy, t, runs};
     g_array_append_val(x->wants, w);
 }
