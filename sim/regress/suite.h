@@ -18,6 +18,8 @@ GPtrArray *sim_suite_files(char **names, GPtrArray *errors);
 bool sim_suite_has(const char *file);
 /* Is this scenario of the suite one of those on which policies are judged? */
 bool sim_suite_is_calm(const char *file);
+/* Is this file one of the suite's stress scenarios, whose results say nothing about merit? */
+bool sim_suite_is_stress(const char *file);
 /* May the complete baselines of an earlier release lack this scenario of the suite? */
 bool sim_suite_may_be_new(const char *file);
 
