@@ -7,7 +7,7 @@
 
 static const model_metric rows[] = {
     {"overloaded_share", "time any is overloaded", "1", .better = -1, .negligible = 0.005,
-     .share = true, .by_loss = true, .scaling = MODEL_INVARIANT, .families = "load",
+     .share = true, .scaling = MODEL_INVARIANT, .families = "load",
      .omits = "stalled",
      .help = "fraction of the seconds at whose end at least one agent's offered load over the "
              "previous 10 s exceeded its capacity",
