@@ -151,7 +151,7 @@ static analysis_answer policy_answer_of(const analysis_regress_policy *p)
 
 /* One brief overload can double a mean that is nearly zero. Such a rise is taken for chance if many
  * pairs give no evidence of it, even without Holm's correction, and if it would be small even if it
- * all fell in one run. */
+ * all fell in one run. A gain in one run does not offset a collapse in another. */
 static bool is_chance_harm(const analysis_move *m, guint nodes, double level)
 {
     enum { MANY_PAIRS = 20, MANY_NODES = 5 };
@@ -159,7 +159,8 @@ static bool is_chance_harm(const analysis_move *m, guint nodes, double level)
     double total = 0;
     for (size_t i = 0; i < m->pair.n; i++)
         total += m->differences[i];
-    return m->pair.n >= MANY_PAIRS && m->pair.p >= 1 - level && total < limit;
+    return m->pair.n >= MANY_PAIRS && m->pair.p >= 1 - level &&
+           fmax(total, m->pair.difference.most) < limit;
 }
 
 static void mark_possible_harms(const analysis_regress_policy *p, double level)
