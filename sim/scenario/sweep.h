@@ -29,6 +29,7 @@ typedef struct sim_sweep {
     GPtrArray *axes;            /* sim_axis, except for policies */
     GPtrArray *policies;        /* char *; may be NULL */
     GPtrArray *constraints;     /* constraint (sweep_constraint.c) */
+    GHashTable *unrounded;      /* double: see sim_constraints_keep_unrounded */
     GPtrArray *arena;
     const sim_group *const *groups;
     size_t n_groups, n_points;

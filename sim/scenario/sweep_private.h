@@ -22,3 +22,8 @@ bool sim_kind_is_number(sim_key_kind kind);
 void sim_constraints_read(sim_sweep *sweep, const char *text, const char *place,
                           GPtrArray *errors);
 void sim_constraint_free(gpointer constraint);
+
+/* An axis has only the rounded text of each value, such as "5.556 m/s" for 20 km/h. This keeps the
+ * value itself, in the units of sim_value_fine, for the constraints. place: that of the axis. */
+void sim_constraints_keep_unrounded(sim_sweep *sweep, const char *place, const sim_key *key,
+                                    const char *rounded, __int128 fine);
