@@ -189,8 +189,9 @@ void analysis_regress_judge(analysis_regress *r)
             fewest = MIN(fewest, p->pairs);
     }
     if (fewest < FEW)
-        g_ptr_array_add(r->notes, g_strdup_printf("with %u replication%s only large differences "
-            "are detected: `no metric moved` is weak evidence", fewest, fewest == 1 ? "" : "s"));
+        g_ptr_array_add(r->notes, g_strdup_printf("with %u replication%s even a large difference "
+            "can go undetected: `no metric moved` is weak evidence", fewest,
+            fewest == 1 ? "" : "s"));
 }
 
 guint analysis_regress_count(const analysis_regress *r, analysis_answer answer)
