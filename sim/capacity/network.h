@@ -41,6 +41,7 @@ typedef struct capacity_network {
     char *capacities;           /* "4 of 10 Mbit/s, 1 of 40 Mbit/s at lyon" */
     char *narrow_links;         /* "`rate` of [site c], 100 kbit/s": links of limited rate; or "" */
     bool has_trace;
+    bool has_traffic;           /* packets are offered after the warm-up */
     bool herds;                 /* the policy may send a burst of sessions to one agent */
     bool has_sessions;          /* nodes arrive and leave at random */
     bool has_downloads;         /* some traffic is elastic */
